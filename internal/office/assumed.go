@@ -10,7 +10,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -24,19 +23,16 @@ var ErrUndecided = errors.New("nobody has said which rows of the table may be pu
 // Undecided returns an ErrUndecided with its way out. mappingFile is the one in which to answer.
 func Undecided(file, mappingFile string) error {
 	return misuse(fmt.Errorf("%s: %w", file, ErrUndecided), "nothing was published. Run this in a terminal without --yes, or answer under public in "+mappingFile+
-		", and give that with --mapping to the import. Write a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else public: yes, which also covers all later rows")
+		", and give that with --mapping to the import. Write public: file if anybody could be given the whole file. "+
+		"Otherwise write public: ask, or a rule such as public: {column: Marking, yes: [Open], no: [Secret]}")
 }
 
 // mappingBeside names the mapping that belongs to a source's table.
 func mappingBeside(p *Part) string {
-	if file := mappingNameOf(p); p.Folder.Exists(file) {
+	if file := strings.TrimSuffix(filepath.Base(p.Name), ".drafts") + mapping.Suffix; p.Folder.Exists(file) {
 		return p.Folder.Path(file)
 	}
 	return "the table's mapping"
-}
-
-func mappingNameOf(p *Part) string {
-	return strings.TrimSuffix(filepath.Base(p.Name), ".drafts") + mapping.Suffix
 }
 
 // settleAssumed puts the open questions of a part's drafts to the officer. Without somebody to ask,
@@ -48,14 +44,8 @@ func (o *Office) settleAssumed(p *Part) error {
 	}
 	open := assumption.Of(p.Drafts)
 	if o.Ask == nil {
-		at := slices.IndexFunc(open, func(a assumption.Assumption) bool { return a.Question == string(mapping.Public) })
-		switch {
-		case at < 0 || o.SkipsStopList:
-		case open[at].Quote != "":
-			return misuse(fmt.Errorf("%s names a file of places, and %w", p.File, ErrUndecided),
-				"nothing was published. Run this in a terminal without --yes, or answer under public in "+open[at].Quote+
-					": with a rule, such as public: {column: Marking, yes: [Open], no: [Secret]}, or else with public: yes and a list of all its columns, also the unused ones")
-		default:
+		isPublic := func(a assumption.Assumption) bool { return a.Question == string(mapping.Public) }
+		if slices.ContainsFunc(open, isPublic) && !o.SkipsStopList {
 			return Undecided(p.File, mappingBeside(p))
 		}
 		p.Assumed = open
@@ -64,9 +54,6 @@ func (o *Office) settleAssumed(p *Part) error {
 	var used []string
 	for _, a := range open {
 		yes, err := o.Ask(p.Source, a)
-		if err == nil && a.Question == string(mapping.Public) {
-			err = o.noteAnswerForAll(p, yes)
-		}
 		switch {
 		case err != nil:
 			return err
@@ -82,16 +69,6 @@ func (o *Office) settleAssumed(p *Part) error {
 	}
 	assumption.Confirm(p.Drafts, used)
 	return o.saveConfirmed(p, used)
-}
-
-// noteAnswerForAll has the folder remember whether all rows of a part may be public.
-func (o *Office) noteAnswerForAll(p *Part, yes bool) error {
-	if o.Home == "" {
-		return nil
-	}
-	return o.Home.ChangeTableMemory(func(memory []byte) ([]byte, error) {
-		return update.WithAnswerForAll(memory, p.Drafts, yes, filesOf(p.Drafts, p.Folder), o.Now())
-	})
 }
 
 // saveConfirmed writes confirmed codes into a source's file, because later runs hold that against the log.

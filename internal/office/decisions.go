@@ -81,18 +81,6 @@ func (o *Office) DeclineDrafts(ctx context.Context, drafts []*draft.Draft) error
 	return nil
 }
 
-// DeclinePlaces gives the town the noes of a file that has the places of the system with a nickname.
-func (o *Office) DeclinePlaces(ctx context.Context, system string, noes *update.Card) error {
-	cards, err := o.Tables(ctx)
-	if err != nil {
-		return err
-	}
-	if next, old := noes.Among(cards, system); !isSameCard(old, next) {
-		return o.saveTable(ctx, next)
-	}
-	return nil
-}
-
 func isSameCard(old, next *update.Card) bool {
 	return old != nil && old.IsVouched && bytes.Equal(old.Format(), next.Format())
 }

@@ -1,19 +1,15 @@
 package office
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -140,24 +136,19 @@ func (g *gate) passUpdate(ctx context.Context, some *group) error {
 	switch {
 	case some.part.signed != nil: // Its card was written before its first signature.
 		return nil
+	case run.IsUnreviewed:
+		return misuse(ErrUnreviewed, bringAgain)
 	case !run.IsCurrent(g.cards):
 		return Outage.With(Reread, ErrOutdated, bringAgain)
-	}
-	if err := cmp.Or(g.refuseWritten(run, run.Read), g.refuseEdited(some.part, run)); err != nil {
-		return err
 	}
 	return g.follow(ctx, some, run, run.Read)
 }
 
 // passDrafts takes drafts that were saved with their run.
 func (g *gate) passDrafts(ctx context.Context, some *group) error {
-	run, err := some.part.Folder.ReadRun(some.origin.Run)
-	if errors.Is(err, fs.ErrNotExist) && g.Home != "" {
-		run, err = g.Home.ReadRun(some.origin.Run)
-	}
+	run, _, err := readRun(some.origin.Run, some.part.Folder, g.Home)
 	if err != nil {
-		return misuse(fmt.Errorf("%s comes from a table, and its card %s can't be read: %w", some.part.File, workspace.RunFile(some.origin.Run), err),
-			"nothing was published; put that file beside the drafts, or import the table again")
+		return err // Prepare has just read it for the review.
 	}
 	if err := g.readCity(ctx); err != nil {
 		return err
@@ -167,16 +158,25 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err != nil {
 		return err
 	}
-	if err := g.objectToOutdated(some, run); err != nil {
-		return err
-	}
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}
-	if err := cmp.Or(g.refuseGuessed(run, old), g.refuseNeverImported(some, run, old), g.refuseWritten(run, old), g.refuseCorrected(some.part, run, old)); err != nil {
+	return g.follow(ctx, some, run, old)
+}
+
+// passOthers takes drafts without a run: those of earlier releases, and typed ones with places.
+func (g *gate) passOthers(ctx context.Context, some *group) error {
+	needsCity := func(d *draft.Draft) bool { return isImported(d) || d.HasFileOfPlaces }
+	if !slices.ContainsFunc(some.drafts, needsCity) { // Most have no declined place, which saves reading the city.
+		all, err := update.Objections(update.Log{Cards: g.cards, Stops: g.stops}, g.memory, some.drafts, some.files(), g.Now())
+		if err != nil || all == nil {
+			return err
+		}
+	}
+	if err := g.readCity(ctx); err != nil {
 		return err
 	}
-	return g.follow(ctx, some, run, old)
+	return g.object(some, nil, nil)
 }
 
 // cardOf returns the card of a saved run, or nil if the run begins a table. It may give that table another name.
@@ -206,79 +206,6 @@ func (g *gate) cardOf(run *update.Run, file string) (*update.Card, error) {
 
 // ErrTableExists means that drafts were made without the card that their table has.
 var ErrTableExists = errors.New("the town has decided about this table already")
-
-// refuseGuessed refuses a column that a guess publishes although another table keeps a column of that name private.
-func (g *gate) refuseGuessed(run *update.Run, own *update.Card) error {
-	header, c := g.keptPrivate(run.Guessed, run.Card.Sealed())
-	if c == nil || run.IsOpenIn(own) {
-		return nil
-	}
-	return misuse(fmt.Errorf("%w: the drafts publish the column %q, which the table %q keeps private", ErrOutdated, header, c.Name),
-		"nothing was published; import the table again, which now suggests that column as private")
-}
-
-// refuseNeverImported refuses a column that a guess publishes in a new table, although an import without a card has none of
-// its cells. The file may have only this year's additions to that import.
-func (g *gate) refuseNeverImported(some *group, run *update.Run, own *update.Card) error {
-	if own != nil || run.Guessed == nil {
-		return nil
-	}
-	for _, header := range update.NewTown(g.log()).NeverImportedOf(some.drafts, run.Card.Sealed()) {
-		if slices.Contains(run.Guessed, header) {
-			return misuse(fmt.Errorf("%s publishes the column %q by a guess, and the town's earlier imports have left it out", some.part.File, header),
-				bringAgain+", and throw these drafts away")
-		}
-	}
-	return nil
-}
-
-// keptPrivate returns one of some headers with a card that keeps it private, or no card.
-func (g *gate) keptPrivate(headers []string, read *mapping.Mapping) (string, *update.Card) {
-	if headers == nil {
-		return "", nil
-	}
-	for _, c := range g.cards {
-		m := c.Sealed()
-		if i := slices.IndexFunc(headers, func(header string) bool { return m.MayKeepPrivate(header, read) }); i >= 0 {
-			return headers[i], c
-		}
-	}
-	return "", nil
-}
-
-// refuseWritten refuses a new table that has the known format or all the used columns of another, and publishes one of its private
-// ones or lacks its rule. It may well be that table, with only its new rows.
-func (g *gate) refuseWritten(run *update.Run, own *update.Card) error {
-	if own != nil {
-		return nil
-	}
-
-	ours := run.Card.Sealed()
-	for _, c := range g.cards {
-		theirs, sharesFormat := c.Sealed(), c.SharesFormat(run.Card.Register)
-		isLacking := func(column mapping.Column) bool { return column.IsUsed() && ours.ColumnLike(column.Head) == nil }
-		if run.Written == nil || !sharesFormat && slices.ContainsFunc(theirs.Columns, isLacking) {
-			continue
-		}
-		if i := slices.IndexFunc(run.Written, func(header string) bool { return importer.ColumnIn(theirs, c.Register, header).IsPrivate() }); i >= 0 {
-			return misuse(fmt.Errorf("the mapping publishes the column %q, which the table %q with the same columns or format keeps private", run.Written[i], c.Name),
-				"nothing was published; make that column unused in the mapping, and import again. If this is another table, in which it may be public, write table: NAME there")
-		}
-
-		if !ours.RowAnswers[mapping.Public].All || ours.AsksPublic {
-			continue
-		}
-		if rule := theirs.RowAnswers[mapping.Public].Column; rule != "" && ours.ColumnLike(rule) != nil {
-			return misuse(fmt.Errorf("the import publishes all rows, and the table %q with the same columns or format keeps some private by the column %q", c.Name, rule),
-				"nothing was published; write such a rule under public in the mapping, and import again. If all rows of this table may be public, write table: NAME there")
-		}
-		if sharesFormat && c.Suggested().Sealed().LimitsRows() {
-			return misuse(fmt.Errorf("the import publishes all rows, and each row of the table %q in the same format needs a yes", c.Name),
-				"nothing was published; import the file with --update, and without public: yes. If all rows of this table may be public, write that and table: NAME into a mapping")
-		}
-	}
-	return nil
-}
 
 func (g *gate) readCity(ctx context.Context) (err error) {
 	if g.city != nil {
@@ -322,23 +249,6 @@ func (g *gate) store(old, next *update.Card) {
 // it, or it may be published, withheld or erased already. Its Value names it. No node has this rule.
 const LeftOutRule = "left_out"
 
-// OutdatedRule is like LeftOutRule for a draft whose row has changed in its table since, or has left it.
-const OutdatedRule = "outdated"
-
-// objectToOutdated adds those to their parts' problems. What is partly signed is finished as it was begun.
-func (g *gate) objectToOutdated(some *group, run *update.Run) error {
-	all, err := run.OutdatedAmong(some.drafts, g.memory)
-	for _, found := range all {
-		if p := some.partOf[found.Draft]; p.signed == nil && !slices.Contains(g.Allowed, found.Name) {
-			r := publication.Result{Rule: OutdatedRule, Level: publication.Reject, Value: found.Name}
-			r.Message = fmt.Sprintf("%q has changed in its table, or has left it, since this draft was written.", found.Name)
-			r.Hint = "Throw these drafts away, and import the table again unless you have done that."
-			p.Problems = append(p.Problems, Result{r, found.Draft})
-		}
-	}
-	return err
-}
-
 // object adds the objections to some drafts to their parts' problems. own is their table's card, or nil.
 func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
 	log := g.log()
@@ -346,7 +256,7 @@ func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
 	all, err := update.Objections(log, g.memory, some.drafts, some.files(), g.Now())
 	for _, found := range all {
 		origin, _ := assumption.OriginOf(found.Draft)
-		if slices.Contains(confirmed, origin.Row) || slices.Contains(g.Allowed, found.Name) || found.IsListed && g.AllowErased {
+		if slices.Contains(confirmed, origin.Row) || slices.Contains(g.Allowed, found.Name) || slices.Contains(g.Confirmed, found.Key) {
 			continue
 		}
 		p := some.partOf[found.Draft]
@@ -357,33 +267,19 @@ func (g *gate) object(some *group, own *update.Card, confirmed []string) error {
 
 func resultOf(found update.Objection) publication.Result {
 	r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Value: found.Name}
-	r.Hint = "Take it out, or bring the table with --update, where it waits for a tick or --confirm KEY."
-	if found.Draft.HasFileOfPlaces && found.Doubt == update.HeldBefore {
-		r.Hint = "Take it out of the file, or open this draft at the desk and tick it there."
-	}
+	r.Hint = "Take it out. If it may be public all the same, add --confirm " + found.Key + "."
 	switch found.Doubt {
 	case update.Namesake:
 		r.Message = fmt.Sprintf("%q is already published as %s, or has its name or one of its places.", found.Name, found.Record)
+		r.Hint = "Take it out, or bring the table with --update. If it is something else, add --confirm " + found.Key + "."
 	case update.MayBeWithheld:
 		r.Message = fmt.Sprintf("%q has new places, and may have the places that %s withholds.", found.Name, found.Record)
-	case update.NewColumn:
-		r.Message = fmt.Sprintf("The file of places has the column %q, which %s does not publish of its places.", found.Name, found.Record)
-		r.Hint = "Make it unused in the NAME.mapping.yaml beside that file."
-	case update.NotAdopted:
-		r.Message = fmt.Sprintf("%q has places that the list %s lacks, and an earlier release may have kept them private.", found.Name, found.Record)
-		r.Hint = "First bring that list's whole table with --update."
-	case update.Shifted:
-		r.Message = fmt.Sprintf("%q renames published places by a file with private columns, whose cells may have slipped.", found.Name)
-		r.Hint = "Check the file's columns."
 	case update.MayBeErased:
 		r.Message = fmt.Sprintf("%q has new places, and may have those that were erased from %s.", found.Name, found.Record)
 	case update.MayBePrivate:
 		r.Message = fmt.Sprintf("%s had the name %q, and was erased.", found.Record, found.Name)
 	default:
 		r.Message = fmt.Sprintf("%q was left out of a table, or hidden there.", found.Name)
-	}
-	if found.IsListed {
-		r.Hint += " If it may be public, add --allow-erased."
 	}
 	return r
 }

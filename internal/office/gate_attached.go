@@ -57,40 +57,50 @@ func isListOfImport(p *Part, d *draft.Draft, f draft.File) bool {
 	})
 }
 
-// objectToAttached adds a problem for a table of which something may be private, unless somebody has allowed that file.
+// HiddenRule stands in a Result for an attached table with a hidden part. Nothing allows that. No node has this rule.
+const HiddenRule = "hidden_part"
+
+// objectToAttached adds a problem for a table of which something may be private.
 func (g *gate) objectToAttached(a attachedTable) {
-	if g.AllowErased || slices.Contains(g.Allowed, a.file.Name) {
-		return
-	}
 	content, err := a.part.Folder.Content(a.file)
 	if err != nil { // Sending reports that.
 		return
 	}
 
-	if why := g.doubtOfAttached(a, content); why != "" {
-		r := publication.Result{Rule: LeftOutRule, Level: publication.Reject, Field: AttachedField, Value: a.file.Name}
+	r := publication.Result{Rule: HiddenRule, Level: publication.Reject, Field: AttachedField, Value: a.file.Name}
+	r.Hint = "Attach a copy that has only what may be public."
+	why, how := "has hidden rows, columns or sheets", table.Options{ReadGeoPackage: g.Workspace.ReadGeoPackage}
+	if !mayRead(content, how, hidesCells) {
+		if slices.Contains(g.Allowed, a.file.Name) || slices.Contains(g.Confirmed, a.file.Name) {
+			return
+		}
+		why, r.Rule = g.doubtOfAttached(a, content, how), LeftOutRule
+		r.Hint += fmt.Sprintf(" If all of it may be, add --confirm %q.", a.file.Name)
+	}
+
+	if why != "" {
 		r.Message = fmt.Sprintf("The attachment %q %s. It would go out whole.", a.file.Name, why)
-		r.Hint = "Attach a copy that has only what may be public. If all of it may be, add --allow-erased."
 		a.part.Problems = append(a.part.Problems, Result{r, a.draft})
 	}
 }
 
 // doubtOfAttached says why something of a file may be private, or returns "".
-func (g *gate) doubtOfAttached(a attachedTable, content []byte) string {
-	how := table.Options{ReadGeoPackage: g.Workspace.ReadGeoPackage}
+func (g *gate) doubtOfAttached(a attachedTable, content []byte, how table.Options) string {
 	if i := slices.IndexFunc(g.cards, func(c *update.Card) bool { return isFileOf(c, content, how) }); i >= 0 {
 		return fmt.Sprintf("has the columns of the table %q", g.cards[i].Name)
 	}
 
 	switch d := a.draft; {
-	case slices.Contains(d.FilesOfPlaces, a.file.SHA256) && (d.Unused != nil || d.PrivateSites != nil || d.Body.GetWithheld() != nil):
+	case slices.Contains(d.FilesOfPlaces, a.file.SHA256) && (hasMargins(d) || d.Body.GetWithheld() != nil):
 		return "is the file of places, of which the record does not publish everything"
 	case declaration.WithholdsSites(d.Body) && mayRead(content, how, func(*table.Table) bool { return true }):
 		return "is a table, and the record withholds its places"
-	case mayRead(content, how, hidesCells):
-		return "has hidden rows, columns or sheets"
 	}
 	return ""
+}
+
+func hasMargins(d *draft.Draft) bool {
+	return d.HasWorkingFile && slices.ContainsFunc(d.Margins, func(m draft.Margin) bool { return m.Cells != nil })
 }
 
 // isFileOf reports whether a file has the columns that a card's table uses.

@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 )
 
@@ -27,7 +28,8 @@ type Office struct {
 	AllowSecrets bool
 	// AllowErased says that a person wants words published that the stop list has, because they mean a namesake.
 	AllowErased bool
-	// Allowed does that only for some, each as the Value of a Result has it.
+	// Allowed does that only for some, each as the Value of a Result has it. It also frees the rows and files that a
+	// Result with the LeftOutRule names.
 	Allowed []string
 	// SkipsStopList is for a program, which has nobody to allow a namesake. Nothing is then exchanged or checked.
 	SkipsStopList bool
@@ -36,6 +38,11 @@ type Office struct {
 	// Ask puts to the officer a question that the import of a table has left open. It is nil where
 	// nobody attends, and the import's assumption then holds.
 	Ask func(*Source, assumption.Assumption) (yes bool, err error)
+	// Tick shows a person the review of a source's rows, and returns the keys of those that she ticks. Where it is nil,
+	// the rows of a working file are signed only if Confirmed has the code of the plan's review.
+	Tick func(*Source, *update.Review) (keys []string, err error)
+	// Confirmed has what a script gives with --confirm: that code, the keys of rows, and the names of attached tables.
+	Confirmed []string
 	// BatchSize is how many records of a long file are sent at once. It may be zero, which means 500.
 	BatchSize int
 }

@@ -29,6 +29,8 @@ type pending struct {
 	// Version 1 stores neither of these.
 	Total   int      `json:"total,omitempty"`   // number of records, signed or not
 	Consent []string `json:"consent,omitempty"` // see consentTo
+	// LeftOut has the keys of the table's rows that got no tick.
+	LeftOut []string `json:"left_out,omitempty"`
 
 	of      []*draft.Draft // the drafts of the records after Done; nil if an earlier run signed them
 	arrived bool           // the records after Done are known to be in the log

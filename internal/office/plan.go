@@ -26,6 +26,9 @@ type Plan struct {
 	// Updates has an item of news for each table that the town has published before.
 	Updates []*news.Update
 
+	// Rows is the review of all saved drafts that come from tables, or nil if none was needed.
+	Rows *update.Review
+
 	cards  []*update.Card // that Send writes before it signs
 	begun  []*Part        // the parts to send, and the one at which Prepare failed
 	failed error          // what Prepare has returned
@@ -51,6 +54,10 @@ type Part struct {
 	// Remarks holds the warnings that the node will make. It is empty until Review is called.
 	Remarks []Result
 
+	// LeftOut has the rows of Plan.Rows that got no tick. Unsigned lacks them.
+	LeftOut []update.ReviewedRow
+
+	review   *update.Review
 	batches  [][]*draft.Draft // Unsigned, as it will be sent
 	underway []changes.Entry  // what an earlier run has signed, and the log lacks
 	signed   *pending         // nil while nothing is signed
@@ -119,7 +126,8 @@ func (p *Plan) Unsigned() []*draft.Draft {
 // them with the rules that need only the record. If they take several batches, it also runs the
 // rules that look at other records. It changes the drafts, and sends none. It refuses what is
 // only for filings, and a copy of that with a *PrivateError. It exchanges the stop list, and what
-// that stops is among the problems. So is what the town's cards have declined. It stores no card.
+// that stops is among the problems. So is what the town's cards have declined. It stores no card. It returns
+// ErrUnreviewed if nobody has read the rows of a working file.
 //
 // The plan is never nil. With an error it holds the parts before the one that failed, and Send
 // refuses it.
@@ -156,6 +164,9 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 		plan.Parts = append(plan.Parts, part)
 	}
 	plan.Updates = ahead.told
+	if err := o.checkCode(plan); err != nil {
+		return plan, err
+	}
 	if err := o.passGate(ctx, plan, stops.list.List); err != nil {
 		return plan, err
 	}
@@ -188,10 +199,10 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		return err
 	}
 	rest = draft.AssessmentsLast(rest)
-	if err := o.notePrivateSites(p, rest); err != nil {
+	if err := o.settleAssumed(p); err != nil {
 		return err
 	}
-	if err := o.settleAssumed(p); err != nil { // An amendment may name a file of places.
+	if rest, err = o.tickRows(p, rest, ahead.log); err != nil { // An amendment may name a file of places.
 		return err
 	}
 	if err := o.disguiseIDs(rest); err != nil {

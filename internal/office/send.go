@@ -129,7 +129,7 @@ func (s *sending) send(ctx context.Context, p *Part) error {
 				if err := p.writeEntries(); err != nil {
 					return err
 				}
-				return os.Remove(p.PendingFile())
+				return errors.Join(os.Remove(p.PendingFile()), s.dropMargins(p))
 			}
 			if err := s.sign(ctx, p, next[0]); err != nil {
 				signed.dropOpen()
@@ -161,6 +161,7 @@ func (s *sending) begin(p *Part) (err error) {
 			p.signed.Consent, err = s.consentTo(p, p.Unsigned)
 		}
 	}
+	p.signed.LeftOut = p.leftOutKeys()
 	s.places = make(map[*draft.Draft]int, len(p.Drafts))
 	for i, d := range p.Drafts {
 		s.places[d] = i + 1

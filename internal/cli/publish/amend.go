@@ -32,6 +32,7 @@ and a notice of the change is published in the same batch.`,
 		Args: cobra.MinimumNArgs(1),
 	}
 	p.flagsWithJSON(cmd)
+	p.flagConfirm(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return runPublish(cmd.Context(), a, &p, args[0], func(ws shorthand.Workspace) ([]*office.Source, error) {
 			return loadOnly(args, ws, declaration.Amend)

@@ -56,6 +56,20 @@ type tableSheet struct {
 	Used   bool   `json:"used"`
 }
 
+// dropCells leaves only the headers, lines and counts.
+func (acc *tableAccount) dropCells() {
+	acc.Unsure, acc.Assumed, acc.Offers = []unsure{}, []assumed{}, nil
+	acc.Undecided = []importer.Undecided{}
+	for _, lines := range [][]importer.Left{acc.Left, acc.NotRows} {
+		for i, left := range lines {
+			lines[i] = importer.Left{Line: left.Line, Reason: left.Reason}
+		}
+	}
+	for i := range acc.NotUnderstood {
+		acc.NotUnderstood[i].Value, acc.NotUnderstood[i].Why = "", ""
+	}
+}
+
 // newTableAccount begins the account of a file. Its rows come with add.
 func newTableAccount(s *tables.Sheet) tableAccount {
 	acc := tableAccount{Columns: []importer.ColumnUse{}, Left: []importer.Left{}, NotRows: []importer.Left{}, NotUnderstood: []importer.Cell{}}

@@ -119,7 +119,7 @@ func (im *importing) adviseUpdate(err error) error {
 	case isVersion:
 		return app.Usage(err, im.versionHint(version))
 	case errors.As(err, new(*tables.NewColumnsError)):
-		return app.Usage(err, "nothing was published; "+inPerson+im.offerMapping("give each a meaning or take it off the list undecided, and extend the rule under public if it marks rows,"))
+		return app.Usage(err, "nothing was published; "+inPerson+im.offerMapping("give each its meaning, or take it off the list undecided,"))
 	case errors.Is(err, tables.ErrUnvouched):
 		return app.Usage(err, "nothing was published. A later card may keep more rows and columns private, so confirm it in the folder that was used last, "+
 			"which has the latest one. There, or here if that folder is lost, "+

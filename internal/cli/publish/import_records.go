@@ -2,7 +2,6 @@ package publish
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -15,53 +14,16 @@ import (
 
 // settleRecords adds to c what --withdraw-missing says, and what a person does.
 func (u *updating) settleRecords(a *app.App, im *importing, plan *tables.Plan, c *update.Choices) error {
-	if u.withdrawMissing {
-		u.withdrawAll(a, plan, c)
+	for _, r := range plan.Rows {
+		if u.withdrawMissing && r.State == update.Missing && !c.Keep[r.Key] {
+			c.Yes[r.Key] = true
+		}
 	}
+	*c = plan.Followed(*c)
 	if im.HasPerson {
-		if err := u.askAboutRecords(a, plan, c); err != nil {
-			return err
-		}
-	}
-
-	isPlain := plan.Plain(*c)
-	for _, key := range u.ifWithdrawn {
-		switch {
-		case isPlain[key]:
-			c.Confirm = append(c.Confirm, key)
-		case len(c.Keep) > 0: // It may be a kept record under another name, which no later run would suspect.
-			c.Shown = append(c.Shown, key)
-		}
+		return u.askAboutRecords(a, plan, c)
 	}
 	return nil
-}
-
-// withoutMissing returns some choices with a yes to the withdrawal of each missing row that they don't keep.
-func withoutMissing(plan *tables.Plan, c update.Choices) update.Choices {
-	c.Yes = maps.Clone(c.Yes)
-	for _, r := range plan.Rows {
-		if r.State == update.Missing && !c.Keep[r.Key] {
-			c.Yes[r.Key] = true
-		}
-	}
-	return c
-}
-
-// withdrawAll gives each missing row its yes, unless one of them may be a row that still waits, under its old name.
-func (u *updating) withdrawAll(a *app.App, plan *tables.Plan, c *update.Choices) {
-	all := withoutMissing(plan, *c)
-	all.Confirm = slices.Concat(all.Confirm, u.ifWithdrawn)
-	isHeld, hasSaid := plan.HoldsRows(all), false
-	for _, r := range plan.Rows {
-		switch hasTurnedPrivate := r.Line > 0; {
-		case !all.Yes[r.Key]:
-		case !isHeld || hasTurnedPrivate:
-			c.Yes[r.Key] = true
-		case !hasSaid:
-			a.Say("%s", a.Fit("--withdraw-missing withdraws nothing while a new row is held, because that may be a missing row under another name."))
-			hasSaid = true
-		}
-	}
 }
 
 func (u *updating) askAboutRecords(a *app.App, plan *tables.Plan, c *update.Choices) error {
@@ -69,6 +31,7 @@ func (u *updating) askAboutRecords(a *app.App, plan *tables.Plan, c *update.Choi
 		keeps, err := askUntilAnswered(a, "Keep the published records as they are? Answer n to publish the differences. [y/n] ")
 		if err != nil || keeps {
 			c.Keep = plan.KeepAll().Keep
+			clear(c.Yes)
 			return err
 		}
 	}
@@ -107,7 +70,7 @@ func askUntilAnswered(a *app.App, question string) (bool, error) {
 func askMissing(a *app.App, plan *tables.Plan, c *update.Choices) (err error) {
 	answer := ""
 	for _, r := range plan.Rows {
-		if r.State != update.Missing || r.IsKept || c.Keep[r.Key] {
+		if r.State != update.Missing || r.IsKept || c.Keep[r.Key] || c.Yes[r.Key] {
 			continue
 		}
 		if answer != "all" && answer != "none" {

@@ -69,7 +69,7 @@ func printSome(a *app.App, lines []string, rest string) {
 
 // cutPairs takes the items such as "3=dep/7" out of a typed line, and returns them with the keys of
 // their rows in place of the numbers.
-func cutPairs(line string, rows []update.Row) (pairs []string, rest string, _ error) {
+func cutPairs(line string, rows []update.ReviewedRow) (pairs []string, rest string, _ error) {
 	line = strings.NewReplacer(" = ", "=", " =", "=", "= ", "=", ",", " ").Replace(line)
 	var others []string
 	for item := range strings.FieldsSeq(line) {

@@ -44,6 +44,10 @@ func (im *importing) askRow(a *app.App, q *tables.Question) (url.Values, error) 
 		a.Note("%s\n", a.Fit(typed(q.Hint)))
 	}
 	a.Note("%s\n  y  %s\n  n  %s", a.Fit(typed(q.Label)), typed(q.Choices[0].Label), typed(q.Choices[1].Label))
+	offersFile := q.Choices[len(q.Choices)-1].Value == tables.WholeFile
+	if offersFile {
+		a.Note("%s", term.Hang("  f  ", typed(q.Choices[len(q.Choices)-1].Label), a.Width()))
+	}
 	question := "Type y, n or press Enter to decide later. [y/n] "
 	if columns != nil {
 		a.Note("Or it depends on a column:")
@@ -60,6 +64,8 @@ func (im *importing) askRow(a *app.App, q *tables.Question) (url.Values, error) 
 		switch {
 		case line == "more":
 			listColumns(a, columns, len(columns))
+		case line == "f" && offersFile:
+			return url.Values{q.ID: {tables.WholeFile}}, nil
 		case isAnswer:
 			return answerOf(q, yes), nil
 		case n >= 1 && n <= len(columns):

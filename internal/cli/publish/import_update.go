@@ -29,12 +29,10 @@ type updating struct {
 	Publisher
 	isOn, dryRun, withdrawMissing, addWords bool
 	reason                                  string
-	withdraw, keep, confirm, same           []string
+	withdraw, keep, same                    []string
 
 	read    *office.City // see readCity
 	history *watchedHistory
-	// ifWithdrawn has the keys of the new rows that her "all" means once she has withdrawn the missing ones.
-	ifWithdrawn []string
 }
 
 func (u *updating) flags(cmd *cobra.Command) {
@@ -46,7 +44,7 @@ func (u *updating) flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&u.withdrawMissing, "withdraw-missing", false, "withdraw all missing rows")
 	cmd.Flags().BoolVar(&u.addWords, "add-words", false, "add the table's original text to records that were published without it")
 	cmd.Flags().StringSliceVar(&u.keep, "keep", nil, "`key` of a changed or missing row whose record stays as it is; may be repeated")
-	cmd.Flags().StringSliceVar(&u.confirm, "confirm", nil, "`key` of a row that waits for a yes of its own, or all; may be repeated")
+	u.flagConfirm(cmd)
 	cmd.Flags().StringSliceVar(&u.same, "same", nil, "`key=record` of a new row that is a published record under another name; may be repeated")
 }
 
@@ -142,6 +140,7 @@ func runUpdate(ctx context.Context, a *app.App, im *importing) (err error) {
 	a.Out = a.Err // What publishing says is for people.
 	err = u.answerAndPublish(ctx, a, im, plan, choices, shown)
 	a.Out = out
+	shown.dropUnsigned()
 	return errors.Join(err, term.PrintJSON(out, shown))
 }
 
@@ -181,29 +180,13 @@ func (u *updating) answerAndPublish(ctx context.Context, a *app.App, im *importi
 		return im.refuseUndecided()
 	}
 
-	renamed := len(im.Renamed)
-	if err := u.tickRows(a, im, plan, &c); err != nil {
-		return err
-	}
-	if len(im.Renamed) > renamed { // She has not seen what those rows change in their records.
-		if plan, err = im.planUpdate(); err != nil {
-			return err
-		}
-		if _, shown, err = u.show(a, im, plan); err != nil {
-			return err
-		}
-	}
-	if err := u.settleRecords(a, im, plan, &c); err != nil {
+	if plan, err = u.reviewRows(a, im, plan, &c, shown); err != nil {
 		return err
 	}
 
 	undecided := plan.Undecided(c)
-	shown.Unconfirmed, shown.Undecided = differences(plan.Unconfirmed(c)), differences(undecided)
-	printWaitingKeys(a, plan, c)
-	if err := plan.CheckAdoption(c); err != nil && isScript {
-		return app.Usage(err, "nothing was published. Once, run this in a terminal without --yes, or bring the file to the desk. "+
-			"Or give --confirm KEY for each difference that may be public, and --keep KEY for the others")
-	}
+	shown.noteWaiting(plan, c)
+	shown.printWaiting(a, plan, c)
 
 	if err := u.publish(ctx, a, im, plan, c, shown); err != nil {
 		return err
@@ -214,8 +197,7 @@ func (u *updating) answerAndPublish(ctx context.Context, a *app.App, im *importi
 		}
 	}
 	if isScript && len(undecided) > 0 {
-		return app.Usage(fmt.Errorf("%s for a decision", term.Count(len(undecided), "row waits", "rows wait")),
-			"nothing else waits. Decide as listed above, in a terminal, or at the desk")
+		return u.leaveWaiting(im, shown, len(undecided))
 	}
 	return nil
 }
@@ -226,13 +208,14 @@ func (u *updating) show(a *app.App, im *importing, plan *tables.Plan) (update.Ch
 	if err != nil {
 		return choices, nil, err
 	}
-	plan.CountConfirmed(u.confirm)
+	plan.CountConfirmed(u.confirmed)
 	shown := newUpdated(im, plan.Result)
+	shown.isDiscreet = !im.HasPerson && !u.dryRun && plan.WhyWorking() != ""
 	shown.warn(a, plan.Warnings)
 	if im.asJSON {
 		return choices, shown, nil
 	}
-	if plan.HasNewRows() {
+	if plan.HasNewRows() && !shown.isDiscreet {
 		printAssumed(a, im.Assumed())
 	}
 	shown.print(a, im, plan.Result)
@@ -321,12 +304,16 @@ func (u *updating) publish(ctx context.Context, a *app.App, im *importing, plan 
 	if err != nil {
 		return err
 	}
+	if out.Run.IsUnreviewed && len(out.Changed)+len(out.New) > 0 {
+		return u.stopForReview(ctx, a, im, out, shown)
+	}
 	shown.assume(im.Unanswered(out.Uses))
 	shown.decide(a, c, len(out.Changed)+len(out.New))
 	shown.Cells = result.Report.Cells
 	shown.refuse(a, out.Refused)
 	// What was shown holds only if every missing row is withdrawn, no record is kept, and no row is held.
 	u.hasShownChanges = shown.stay == 0 && len(result.Unconfirmed(c)) == 0 && len(c.Keep) == 0 && !c.AddWords && len(result.Rows) <= shownRows
+	u.hasShownChanges = u.hasShownChanges || im.HasPerson || shown.isDiscreet
 	if err := u.send(ctx, a, im, out, shown); err != nil || out.Refused == nil {
 		return err
 	}
@@ -348,6 +335,7 @@ func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tab
 		if u.dryRun {
 			return nil
 		}
+		u.removeReview(a, baseName(im.file))
 		return u.decide(ctx, a, im, out.Run)
 	}
 
@@ -362,7 +350,9 @@ func (u *updating) send(ctx context.Context, a *app.App, im *importing, out *tab
 	}
 
 	err = u.Publish(ctx, a, source)
-	shown.Published = err == nil
+	if shown.Published = err == nil; shown.Published {
+		u.removeReview(a, baseName(im.file))
+	}
 	if err != nil && !u.hasBegun {
 		_ = u.office(a).Decline(ctx, out.Run) // The folder has her noes too, and the first error says more.
 	}

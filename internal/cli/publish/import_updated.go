@@ -39,7 +39,14 @@ type updated struct {
 	Drafts      int                   `json:"drafts"`
 	Published   bool                  `json:"published"`
 
-	stay int // missing rows without a yes
+	// Review is set if a script has written one.
+	Review *reviewJSON `json:"review,omitempty"`
+
+	review *update.Review // of a script, if it needs one
+	why    importer.WhyReview
+	// isDiscreet says that a script has a working file. Its log may be public, so it gets no cell that is not signed.
+	isDiscreet bool
+	stay       int // missing rows without a yes
 }
 
 type difference struct {
@@ -147,10 +154,16 @@ func (u *updated) refuse(a *app.App, all []update.Refusal) {
 		for _, p := range r.Problems {
 			item.Problems = append(item.Problems, strings.TrimSpace(strings.Join([]string{p.Rule, p.Field, p.Message, p.Hint}, " ")))
 		}
+		if u.isDiscreet { // A rule's message may quote the cell.
+			item = refusal{Line: r.Row.Line}
+			for _, p := range r.Problems {
+				item.Problems = append(item.Problems, strings.TrimSpace(p.Rule+" "+p.Field+" "+p.Hint))
+			}
+		}
 		if u.Refused = append(u.Refused, item); i >= shownRows {
 			continue
 		}
-		a.Say("%s", term.Hang("  ", "["+r.Row.Key+"] "+lineOf(r.Row.Sheet, r.Row.Line)+nameOfRow(r.Row), a.Width()))
+		a.Say("%s", term.Hang("  ", u.sayRow(r.Row), a.Width()))
 		for _, text := range item.Problems {
 			a.Say("%s", term.Hang("    ", term.Line(text), a.Width()))
 		}
@@ -161,8 +174,10 @@ func (u *updated) refuse(a *app.App, all []update.Refusal) {
 }
 
 func (u *updated) print(a *app.App, im *importing, r *update.Result) {
-	printMapping(a, im.Sheet)
-	u.tableAccount.print(a, false)
+	if !u.isDiscreet {
+		printMapping(a, im.Sheet)
+		u.tableAccount.print(a, false)
+	}
 	a.Say("\n%d new, %d changed, %d missing, %d unchanged", u.New, u.Changed, u.Missing, u.Unchanged)
 	if u.Differing > 0 {
 		a.Say("%s from what is published: see below.", term.Count(u.Differing, "more row differs", "more rows differ"))
@@ -170,26 +185,35 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	if u.Known == 0 && r.HasNewRows() && u.Missing == 0 && len(r.Notes) == 0 {
 		a.Say("No published record comes from this file.")
 	}
-	for _, state := range []update.State{update.New, update.Changed, update.Missing} {
-		rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row update.Row) bool { return row.State != state })
-		printRows(a, words.Capital(string(state)), rows)
+	if u.isDiscreet {
+		printNoteCounts(a, r.Notes)
+		return
 	}
-	if !im.HasPerson {
-		printRenamable(a, r)
+	if !im.HasPerson { // She gets the review instead.
+		printDifferences(a, r)
 	}
-	title := "The lists as a whole"
-	if u.Missing > 0 {
-		title += ", if the missing places are withdrawn"
-	}
-	if r.HoldsRows(update.Choices{}) {
-		title += ", with all new places"
-	}
-	printRows(a, title, r.Lists)
-	printRows(a, "Original text that the records lack; check that nobody left it out on purpose", r.Offers)
 	printPrivate(a, r.Private)
 	printNotes(a, r.Notes)
 	printOmission(a, importer.Doubts(u.Problems))
 	a.Say("")
+}
+
+func printDifferences(a *app.App, r *update.Result) {
+	for _, state := range []update.State{update.New, update.Changed, update.Missing} {
+		rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row update.Row) bool { return row.State != state })
+		printRows(a, words.Capital(string(state)), rows)
+	}
+	printRenamable(a, r)
+
+	title := "The lists as a whole"
+	if r.Count(update.Missing) > 0 {
+		title += ", if the missing places are withdrawn"
+	}
+	if slices.ContainsFunc(r.Doubtful, func(row update.Row) bool { return row.State == update.New }) {
+		title += ", with all new places"
+	}
+	printRows(a, title, r.Lists)
+	printRows(a, "Original text that the records lack; check that nobody left it out on purpose", r.Offers)
 }
 
 func printRows(a *app.App, title string, rows []update.Row) {
@@ -209,7 +233,9 @@ func printRows(a *app.App, title string, rows []update.Row) {
 		switch {
 		case r.IsKept:
 			head += " (kept before)"
-		case r.State == update.Missing && r.Line > 0:
+		case r.IsBack:
+			head += " (comes back)"
+		case r.State == update.Missing && r.Line > 0 && r.Subject.Kind != declaration.Assessment:
 			head += " (now private)"
 		}
 		a.Say("%s", term.Hang("  ", head, a.Width()))
@@ -333,17 +359,31 @@ var noteTitles = []struct {
 	{update.Withdrawn, "Still in the file, and withdrawn; cityproof reinstate brings one back"},
 	{update.Erased, "Still in the file, and erased; take these rows out of it"},
 	{update.Omitted, "Not updated, because the cell may still have words that were erased; write […] for them in the file, and use cityproof amend for other changes"},
-	{update.Lookalike, "Words were erased here that a new row may have, so --confirm all leaves it out; write […] for them in the file, or give --confirm KEY"},
+	{update.Lookalike, "Words were erased here that a new row may have, so that row waits; write […] for them in the file, or give --confirm KEY"},
 	{update.Withheld, "Not updated, because the value is withheld; use cityproof amend"},
 	{update.Unread, "Changed in the file and not understood, so the published value stays. A hidden column counts as that; correct the cell, show its column, or use cityproof amend"},
 	{update.Coded, "The new original text was not understood, so the earlier value stays beside it; if it no longer holds, use cityproof amend"},
 	{update.Dropped, "Kept, because the file lacks a column that it had, has it empty, or keeps it private now; take a value out with cityproof amend, or give a renamed header its meaning in a mapping"},
-	{update.Emptied, "Emptied in the file and kept; to take a value away, write \"none\" for recipients or suppliers, or use cityproof amend"},
 	{update.Needed, "Taken out of the file and kept, because a complete record needs the value"},
 	{update.Shared, "Not updated, because the system shares its data use or has several; use cityproof amend"},
 	{update.Unseen, "Not missing, because the row is hidden, filtered or can't be read"},
 	{update.Untold, "In no row, and perhaps from another table; if one is gone, give --withdraw KEY"},
 	{update.Corrected, "The record differs from cells that have not changed, and stays as it is"},
+}
+
+// printNoteCounts is printNotes for a job's log. It names the records, which are public, and no row.
+func printNoteCounts(a *app.App, all []update.Note) {
+	for _, kind := range noteTitles {
+		var keys []string
+		for _, n := range all {
+			if n.Why == kind.why && !n.Subject.IsZero() {
+				keys = append(keys, n.Subject.String())
+			}
+		}
+		if keys != nil {
+			a.Say("%s", term.Hang("", fmt.Sprintf("%s (%d): %s", kind.title, len(keys), strings.Join(firstTexts(slices.Compact(keys)), ", ")), a.Width()))
+		}
+	}
 }
 
 func printNotes(a *app.App, all []update.Note) {

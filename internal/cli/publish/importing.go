@@ -45,12 +45,12 @@ terminal, at the desk, or under "public" in the mapping. The town keeps that
 decision on its node, as the table's card, and every later import follows it.
 
 With --update it writes no drafts. It compares the file with the records that
-came from it, shows the new, changed and missing rows, asks one reason, and
-publishes the difference. Whatever is undecided waits: a new row until a tick,
---confirm or a rule, and a missing one until it is withdrawn or kept. A script
-publishes the rest, lists what waits, and exits with 2. If a new row is a
-published record under another name, say so in the terminal or with --same: the
-record then keeps its number.
+came from it, asks one reason, and publishes the difference. The records follow a
+public file ("public: file") with nobody attending. Any other file needs a
+review: a terminal shows every cell that would be signed, and a script writes
+them into NAME.review.txt, prints a code for --confirm, and exits with 2. If a
+new row is a published record under another name, say so in the terminal or with
+--same: the record then keeps its number.
 
 With --update --complete it then makes the imported rows the city's own. It
 writes each open question into the mapping, where you answer it for all rows.
@@ -188,14 +188,6 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 	if err := im.open(ctx, a, ws, format, data); err != nil {
 		return err
 	}
-	defer func() {
-		if im.isCommitted {
-			return
-		}
-		if err := im.NoteFile(); err != nil {
-			a.Note("warning: this folder could not note what the file hides or changes: %s", term.Line(err.Error()))
-		}
-	}()
 	if im.update.isOn {
 		return runUpdate(ctx, a, im)
 	}
@@ -231,7 +223,7 @@ func (im *importing) open(ctx context.Context, a *app.App, ws shorthand.Workspac
 	im.useSavedMapping(a)
 	im.Sheet = tables.New(workspace.Folder(filepath.Dir(im.update.workspaceFile())), ws, a.Now(), filepath.Base(im.file), format, data)
 	im.IsTrial, im.LacksWorkspace = im.isTrial, im.update.workspaceFile() == ""
-	im.HasPerson = im.isAttended(a)
+	im.HasPerson, im.AllowsErased = im.isAttended(a), im.update.allowErased
 	im.Options.IsAsked, im.GuessesPlaces = im.HasPerson, im.isTrial || im.isWatched(a)
 	if err := im.options(); err != nil {
 		return err

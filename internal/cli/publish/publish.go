@@ -3,6 +3,7 @@ package publish
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -35,12 +36,17 @@ that it names. All of it is checked before the first record is sent.
 Of several files, those that have a receipt from this log are compared with the
 log, and skipped if their records are published.
 
+The rows of a table are shown whole before they are signed. Unless their file is
+public, a script writes them into NAME.review.txt, prints a code for --confirm,
+and exits with 2.
+
 If sending stops, the command says what is in the log. Run it again to finish:
 NAME.pending remembers what was signed, so nothing is published twice.`,
 		Example: "  cityproof publish plaza-cameras.yaml\n  cityproof publish drafts.jsonl --yes",
 		Args:    cobra.MinimumNArgs(1),
 	}
 	p.flagsWithJSON(cmd)
+	p.flagConfirm(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		return runPublish(cmd.Context(), a, &p, args[0], func(ws shorthand.Workspace) ([]*office.Source, error) { return load(args, ws) })
 	}
@@ -55,6 +61,7 @@ type Publisher struct {
 	yes                 bool
 	final, allowSecrets bool
 	allowErased         bool
+	confirmed           []string
 	wait                time.Duration
 	asJSON              bool
 	result              *publishedJSON // nil without --json
@@ -87,7 +94,7 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 }
 
 func (p *Publisher) flagAllowErased(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&p.allowErased, "allow-erased", false, "publish what the stop list holds back, such as a namesake of an erased name")
+	cmd.Flags().BoolVar(&p.allowErased, "allow-erased", false, "publish words that were erased, because they mean a namesake")
 }
 
 // readAndPublish reads, checks, confirms and sends declarations. It looks for the workspace starting at
@@ -144,6 +151,7 @@ func (p *Publisher) connect(ctx context.Context, a *app.App) (err error) {
 func (p *Publisher) office(a *app.App) *office.Office {
 	o := a.Session().Office(p.client, p.key, connect.Options(p.Connection), p.ws)
 	o.Home, o.AllowSecrets, o.AllowErased = p.home, p.allowSecrets, p.allowErased
+	o.Confirmed = p.confirmed
 	warn := o.Warn
 	o.Warn = func(text string) { // One command may exchange the stop list several times.
 		if !slices.Contains(p.warned, text) {
@@ -178,9 +186,12 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		p.noteLost(ctx, a, filepath.Dir(sources[0].Name))
 	}
 	if a.Terminal && !p.yes {
-		o.Ask = askerAt(a)
+		o.Ask, o.Tick = askerAt(a), p.tickerAt(a)
 	}
 	plan, err := o.Prepare(ctx, sources...)
+	if errors.Is(err, office.ErrUnreviewed) && plan.Rows != nil {
+		return stopped(a, plan, p.stopForRows(plan))
+	}
 	if err == nil && plan.Problems() == nil && plan.Count() > 0 && !p.copying && (!p.yes || plan.NeedsReview()) {
 		if err := o.Review(ctx, plan); err != nil {
 			a.Note("Could not compare with your other records: %s", term.Line(err.Error()))
@@ -195,9 +206,10 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 		a.Say("%d to fix before publishing. Nothing %s published.", n, wasOrMore(plan))
 		return stopped(a, plan, &app.SilentError{Code: exitFor(plan.Problems())})
 	}
-	if len(plan.ToSend()) == 0 {
+	isAllLeftOut := plan.Count() == 0 && slices.ContainsFunc(plan.Parts, func(part *office.Part) bool { return part.LeftOut != nil })
+	if len(plan.ToSend()) == 0 || isAllLeftOut {
 		a.Say("Nothing new to publish.")
-		return nil
+		return leftOutError(plan)
 	}
 	printInForce(a, plan.InForce, p.file)
 	if err := p.confirm(ctx, a, plan); err != nil {
@@ -211,10 +223,15 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	}
 	p.hasSent = true
 	printReceipts(a, plan, receipts)
-	if !p.final {
-		return nil
+	if plan.Rows != nil {
+		p.removeReview(a, reviewNameOf(plan))
 	}
-	return p.awaitWitnesses(ctx, a, receipts.Files)
+	if p.final {
+		if err := p.awaitWitnesses(ctx, a, receipts.Files); err != nil {
+			return err
+		}
+	}
+	return leftOutError(plan)
 }
 
 // collectUpdates saves the receipts that interrupted updates of a table still lack. The next
@@ -274,7 +291,7 @@ func (p *Publisher) awaitWitnesses(ctx context.Context, a *app.App, receipts []s
 
 // exitFor returns the exit code for a plan's problems. Rows that only wait for a decision break no rule.
 func exitFor(problems []office.Result) int {
-	if slices.ContainsFunc(problems, func(p office.Result) bool { return p.Rule != office.LeftOutRule && p.Rule != office.OutdatedRule }) {
+	if slices.ContainsFunc(problems, func(p office.Result) bool { return p.Rule != office.LeftOutRule && p.Rule != office.HiddenRule }) {
 		return app.ExitFalse
 	}
 	return app.ExitUsage

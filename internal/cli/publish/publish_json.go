@@ -18,6 +18,8 @@ type publishedJSON struct {
 	Published []placeJSON   `json:"published"`
 	Skipped   []skippedJSON `json:"skipped"`
 	Problems  []failureJSON `json:"problems"`
+	// Review is set if a script has written one.
+	Review *reviewJSON `json:"review,omitempty"`
 	// FilesLeft names the files that still have what erase has erased.
 	FilesLeft []string `json:"files_left,omitempty"`
 	// RecordsLeft names the records that still have it, and about which nobody has decided.

@@ -30,7 +30,7 @@ type Assumption struct {
 	// Row and Technology belong to Uses.
 	Row        string `json:"row,omitempty"`
 	Technology string `json:"technology,omitempty"`
-	// Quote is the sentence that names the technology, the heads of the columns, or the mapping of a file of places.
+	// Quote is the sentence that names the technology, or the heads of the columns.
 	Quote string `json:"quote,omitempty"`
 
 	system *draft.Draft
@@ -128,12 +128,6 @@ func Note(in *importer.Input, drafts []*draft.Draft) []Assumption {
 
 func isOthers(d *draft.Draft) bool { return d.Provenance == declaration.ImportedByOthers }
 
-// NoteUndecided notes on a draft that nobody has said whether the rows of its file of places may be public.
-// The answer belongs into mappingFile.
-func NoteUndecided(d *draft.Draft, mappingFile string) {
-	d.Unknown = slices.Concat(d.Unknown, []draft.Unknown{{Field: rowsField, Column: mappingFile, Value: string(mapping.Public), Why: why}})
-}
-
 // Of returns the open questions of some drafts, each once.
 func Of(drafts []*draft.Draft) (all []Assumption) {
 	var uses []Assumption
@@ -159,7 +153,7 @@ func Of(drafts []*draft.Draft) (all []Assumption) {
 			case u.Field == rowsField:
 				for _, q := range mapping.RowQuestions(mapping.Places) {
 					if strings.Contains(u.Value, string(q)) {
-						add(Assumption{Question: string(q), Quote: u.Column})
+						add(Assumption{Question: string(q)})
 					}
 				}
 			}

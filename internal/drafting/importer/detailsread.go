@@ -65,13 +65,17 @@ func (d *Details) At(site *declarationv1.Site) (cells []declaration.Cell) {
 	return cells
 }
 
-// Finder returns a function that gives the cells of all of a site's rows. d may be nil.
-func (d *Details) Finder() func(*declarationv1.Site) []string {
-	cells := map[placeKey][]string{}
+// Finder returns a function that gives the filled cells of all of a site's rows. d may be nil.
+func (d *Details) Finder() func(*declarationv1.Site) []declaration.Cell {
+	cells := map[placeKey][]declaration.Cell{}
 	for _, r := range cmp.Or(d, &Details{}).rows {
-		cells[r.place] = append(cells[r.place], r.cells...)
+		for i, text := range r.cells {
+			if text != "" {
+				cells[r.place] = append(cells[r.place], declaration.Cell{Head: d.heads[i], Value: text})
+			}
+		}
 	}
-	return func(site *declarationv1.Site) []string { return cells[keyOfPlace(site)] }
+	return func(site *declarationv1.Site) []declaration.Cell { return cells[keyOfPlace(site)] }
 }
 
 // Kinds returns the heads of the columns that give a type or a status. d may be nil.
@@ -174,6 +178,8 @@ func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *
 // ChangedDetail is a cell that a place has now, and had not before. Value may be empty.
 type ChangedDetail struct {
 	Place, Head, Value string
+	// Old is what the place's first row had there.
+	Old string
 	// Row is the place of its row in the table, from 1.
 	Row int
 }
@@ -187,19 +193,23 @@ func (d *Details) Since(earlier *Details) (changed []ChangedDetail) {
 		place       placeKey
 		head, value string
 	}
-	isOld, had := map[placeKey]bool{}, map[cell]bool{}
-	for _, r := range earlier.rows {
-		isOld[r.place] = true
+	before, had := map[placeKey][]string{}, map[cell]bool{}
+	for _, r := range slices.Backward(earlier.rows) {
+		before[r.place] = r.cells
 		for i, head := range earlier.heads {
 			had[cell{r.place, head, words.Cell(r.cells[i])}] = true
 		}
 	}
 	for _, r := range d.rows {
 		for i, head := range d.heads {
-			isNewAndEmpty := r.cells[i] == "" && !slices.Contains(earlier.heads, head)
-			if isOld[r.place] && !isNewAndEmpty && !had[cell{r.place, head, words.Cell(r.cells[i])}] {
-				changed = append(changed, ChangedDetail{cmp.Or(r.place[0], r.place[1], r.place[2]+", "+r.place[3]), head, r.cells[i], r.row})
+			was, old := slices.Index(earlier.heads, head), ""
+			if before[r.place] == nil || was < 0 && r.cells[i] == "" || had[cell{r.place, head, words.Cell(r.cells[i])}] {
+				continue
 			}
+			if was >= 0 {
+				old = before[r.place][was]
+			}
+			changed = append(changed, ChangedDetail{cmp.Or(r.place[0], r.place[1], r.place[2]+", "+r.place[3]), head, r.cells[i], old, r.row})
 		}
 	}
 	return changed

@@ -29,9 +29,10 @@ type importer struct {
 	// translations has the languages of the columns that translate a text.
 	translations []string
 	locator      *mapping.Locator
-	isPlain      bool // see IsPlainList
-	isSites      bool // see Input.Sites; no row can be marked as copied
-	isOSM        bool // see mapping.IsOpenStreetMap
+	isPlain      bool     // see IsPlainList
+	isSites      bool     // see Input.Sites; no row can be marked as copied
+	placed       []member // the rows that Sites has made places of
+	isOSM        bool     // see mapping.IsOpenStreetMap
 	spread       coordinates.Spread
 	heads        map[string][]int // where the columns that a register's code asks for are
 	own          map[string]bool

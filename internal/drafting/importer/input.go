@@ -125,7 +125,7 @@ func Open(format string, data []byte, opt Options) (*Input, error) {
 	if err := in.recognise(f, opt); err != nil {
 		return nil, err
 	}
-	in.isNamed = in.register != nil && (opt.Quote || format != Table && !in.hasAdditions())
+	in.isNamed = in.register != nil && (opt.Quote || format != Table)
 	in.guess(f, opt)
 	return in, nil
 }

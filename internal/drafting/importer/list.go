@@ -128,6 +128,11 @@ func (im *importer) gather(which []int, bySystem bool) (groups []*group) {
 		if joins := isPlace && len(g.sites) == before; !joins || r.is(mapping.Devices) {
 			g.places = append(g.places, r.tracePlaces(s, joins)...)
 		}
+		if im.isSites {
+			for _, one := range s.sites() {
+				im.placed = append(im.placed, member{i, keyOfPlace(one)})
+			}
+		}
 		if mayHaveDetails {
 			g.members = append(g.members, member{i, keyOfPlace(s.sites()[0])})
 		}

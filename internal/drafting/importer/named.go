@@ -7,21 +7,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// This file says how far the name of a register's format stands for a yes to a file.
-
-// IsNamedRegister reports whether the user has named that register's format, and the file has nothing that the
-// register would not serve. She has then said that the file is public already.
+// IsNamedRegister reports whether the user has named that register's format. That counts as "public: yes" unless
+// the mapping says otherwise.
 func (in *Input) IsNamedRegister() bool { return in.isNamed }
-
-// hasAdditions reports whether somebody has added to a register's file what may keep some of its rows private.
-func (in *Input) hasAdditions() bool {
-	for col, c := range in.Table.Columns {
-		if !in.register.knows(c.Head) && (c.Hidden || in.Table.IsFilled(col)) {
-			return true
-		}
-	}
-	return in.MayMarkRows()
-}
 
 // ColumnIn returns the column of a mapping that has a header, or another one that a format has for it. It may return nil.
 func ColumnIn(m *mapping.Mapping, format, header string) *mapping.Column {

@@ -67,6 +67,9 @@ type Report struct {
 	Files []File
 	// Details belong to the result of Input.Sites, and may be nil.
 	Details *Details `json:"-"`
+	// WhyReview says why the file of Sites is a working file, and Margins has those of its places.
+	WhyReview WhyReview      `json:"-"`
+	Margins   []draft.Margin `json:"-"`
 }
 
 // Reason says why a line was left out. Beside these, it is one of table.Why.

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"iter"
 	"math"
 	"slices"
 
@@ -79,34 +78,9 @@ func (in *Input) Sites(opt Options) ([]*declarationv1.Site, *Report, error) {
 		g.detailed = im.columns[mapping.Text]
 		im.rep.Details = g.gatherDetails()
 	}
-	return sites, im.report(), nil
-}
-
-// UnruledCells returns the header and the text of each cell in some rows, also if it is empty. It leaves out the column by
-// which the mapping keeps rows private.
-func (in *Input) UnruledCells(rows ...table.Row) iter.Seq2[string, string] {
-	return func(yield func(string, string) bool) {
-		rule, hasRule := in.Mapping.RuleColumn()
-		for col, column := range in.Table.Columns {
-			if hasRule && table.Key(column.Head) == table.Key(rule) {
-				continue
-			}
-			for _, row := range rows {
-				if !yield(column.Head, row.Cell(col)) {
-					return
-				}
-			}
-		}
-	}
-}
-
-// UsedCells is UnruledCells for the rows that a report does not leave out. It looks for those only when it is read.
-func (in *Input) UsedCells(report *Report) iter.Seq2[string, string] {
-	return func(yield func(string, string) bool) {
-		isUsed := in.LinesWithout(report.Left)
-		rows := slices.DeleteFunc(slices.Clone(in.Table.Rows), func(row table.Row) bool { return !isUsed[Line{row.Sheet, row.Line}] })
-		in.UnruledCells(rows...)(yield)
-	}
+	report := im.report()
+	im.noteMargins(report)
+	return sites, report, nil
 }
 
 // LinesWithout returns the lines of the table's rows, except those of some that were left out.
@@ -121,73 +95,14 @@ func (in *Input) LinesWithout(left []Left) map[Line]bool {
 	return lines
 }
 
-// HiddenLines returns those of the hidden rows, also on the workbook's other sheets that are like the table's.
-func (in *Input) HiddenLines() map[Line]bool {
-	lines := map[Line]bool{}
+// HiddenLines returns a test for the lines that a workbook hides, also on its other sheets that are like the table's.
+func (in *Input) HiddenLines() func(Line) bool {
+	lines, sheets := map[Line]bool{}, map[string]bool{}
 	for _, left := range slices.Concat(in.Table.Left, in.Table.LeftOfAlikeSheets) {
-		if left.Why == table.HiddenRow {
-			lines[Line{left.Sheet, left.Line}] = true
-		}
+		lines[Line{left.Sheet, left.Line}] = left.Why == table.HiddenRow
 	}
-	return lines
-}
-
-// PrivateSites returns the places of the rows that a workbook hides or has on a secret sheet, and of those that the mapping
-// keeps private. report is that of Sites.
-func (in *Input) PrivateSites(opt Options, report *Report) (sites []*declarationv1.Site) {
-	isPrivate, isSecretSheet := in.HiddenLines(), in.SecretSheets()
-	for _, left := range report.Left {
-		if left.Reason == Private {
-			isPrivate[Line{left.Sheet, left.Line}] = true
-		}
-	}
-	if len(isPrivate)+len(isSecretSheet) == 0 {
-		return nil
-	}
-
-	opt.As, opt.Language = "x", cmp.Or(opt.Language, "und") // No draft is made.
-	for _, reading := range []*Input{in, in.WithAlikeSheets()} {
-		if reading == nil {
-			continue
-		}
-		systems, _ := reading.Unanswered().LeftOut(opt) // A row that can't be read names no place.
-		for _, system := range systems {
-			for _, place := range system.Places {
-				if isPrivate[Line{place.Sheet, place.Line}] || isSecretSheet[place.Sheet] {
-					sites = append(sites, place.Site)
-				}
-			}
-		}
-	}
-	return sites
-}
-
-// WithOpenSheet returns an input that Open has made of some data. While nobody has chosen among a workbook's sheets, it
-// reads the first whose name does not keep it private.
-func (in *Input) WithOpenSheet(format string, data []byte, opt Options) *Input {
-	if in.Table != nil || len(in.Questions) == 0 || in.Questions[0].Setting != mapping.Sheet {
-		return in
-	}
-	for _, offer := range in.Questions[0].Readings {
-		if mapping.IsPrivateSheet(offer.Value) {
-			continue
-		}
-		opt.Mapping = in.Mapping.Clone()
-		opt.Mapping.Sheet = offer.Value
-		if chosen, err := Open(format, data, opt); err == nil {
-			return chosen
-		}
-	}
-	return in
-}
-
-// SecretSheets returns the names of the unused sheets that are hidden, or that are called something like "Confidential".
-func (in *Input) SecretSheets() map[string]bool {
-	names := map[string]bool{}
 	for _, s := range in.Table.Sheets {
-		if !s.Used && s.Rows > 0 && (s.Hidden || mapping.IsPrivateSheet(s.Name)) {
-			names[s.Name] = true
-		}
+		sheets[s.Name] = s.Hidden && !s.Used
 	}
-	return names
+	return func(at Line) bool { return lines[at] || sheets[at.Sheet] }
 }

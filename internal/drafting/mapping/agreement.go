@@ -65,7 +65,8 @@ func (m *Mapping) Disagreements(decided *Mapping) (all []Disagreement) {
 	}
 	for _, q := range RowQuestions(Places) {
 		if !m.answersAlike(decided, q) {
-			all = append(all, Disagreement{About: string(q), HoldsBack: m.Restricts(q) || q == Public && m.AsksPublic})
+			isNarrower := q == Public && (m.AsksPublic || decided.RowAnswers[q].IsFile)
+			all = append(all, Disagreement{About: string(q), HoldsBack: m.Restricts(q) || isNarrower})
 		}
 	}
 
@@ -97,7 +98,7 @@ func (m *Mapping) answersAlike(decided *Mapping, q RowQuestion) bool {
 			return false
 		}
 	}
-	return ours.All == theirs.All && isSameHeader(ours.Column, theirs.Column)
+	return ours.All == theirs.All && ours.IsFile == theirs.IsFile && isSameHeader(ours.Column, theirs.Column)
 }
 
 // asks reports whether the mapping's file says "public: ask".
@@ -171,8 +172,16 @@ func (m *Mapping) Within(earlier *Mapping) *Mapping {
 		out.AnswerRows(Public, theirs)
 	case !m.Restricts(Public) && (earlier.asks() || !earlier.IsDecided()):
 		out.AsksPublic = true
+	case ours.IsFile && !theirs.IsFile:
+		out.AnswerRows(Public, theirs)
 	}
 	return out
+}
+
+// IsWholeFile reports whether the mapping says "public: file", and keeps no row private all the same.
+func (m *Mapping) IsWholeFile() bool {
+	_, hasRule := m.RuleColumn()
+	return m.RowAnswers[Public].IsFile && !m.AsksPublic && !hasRule
 }
 
 // FindsColumns reports whether a table has all columns that the mapping uses.

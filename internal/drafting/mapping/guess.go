@@ -107,9 +107,9 @@ func (g *guesser) columns() {
 		_, hasOriginal := originals[col]
 		switch {
 		case filled[col] == 0 && (r != surely || c.Hidden):
-		case f != "" && !g.hints.IsCopy && (isMarkedPrivate(c.Head, f) || c.Group != "" && IsPrivateTitle(c.Group)):
+		case f != "" && !g.hints.IsCopy && (isMarkedPrivate(c.Head, f) || c.Group != "" && isPrivateGroup(c.Group)):
 		case hasOriginal, f != "" && isTranslation(g.t, c.Head, g.hints.Language):
-		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && g.isRunning(col, f != ""):
+		case (f == "" || f == ID || f == SiteID && r != surely || f == Number) && IsRunning(g.t, col, f != ""):
 			g.m.Columns[col].To = Number
 		case f == Number && g.m.Rows == Places && g.share(col, isPhrase) > 0.5: // "001. Park gate"
 			found[Label] = append(found[Label], candidate{col, partly, filled[col]})
@@ -319,12 +319,12 @@ func isPhrase(s string) bool {
 	return HasLetters(s) && strings.ContainsFunc(s, func(c rune) bool { return c == ' ' || c > unicode.MaxASCII })
 }
 
-// isRunning reports whether a column counts the rows from 0 or 1. Such a number changes when a row
+// IsRunning reports whether a column counts the rows from 0 or 1. Such a number changes when a row
 // is inserted, so it is no id. A column that is headed as a number may have been sorted since,
 // or have lost some rows. It must not become an id through that, or every record would change.
-func (g *guesser) isRunning(col int, isHeaded bool) bool {
+func IsRunning(t *table.Table, col int, isHeaded bool) bool {
 	const fewest = 3
-	rows := g.t.Rows
+	rows := t.Rows
 	if !isHeaded && len(rows) < fewest {
 		return false
 	}

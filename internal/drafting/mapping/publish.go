@@ -5,7 +5,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/cityproof/cityproof/internal/register/cell"
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
@@ -22,16 +21,11 @@ const (
 	// These mean that only under a head that grades rows or remarks on them. A supplier may be internal, and an owner private.
 	looseMarkings = "private,internal,internal only,internal use only,sensitive,official sensitive,closed,hidden,intern,privé,privat,interne,interno"
 	sheetMarkings = "intern,internal,sensitive,hidden,unpublished,non public,staff only"
-	markingStems  = "classif,marking,sensitiv,confidentia,visibility,disclos,rubric,vertrouwelijk,einstufung,clasific"
-	gradingStems  = "note,notes,remark,comment,opmerk,bemerk,class," + markingStems
 	forbidStems   = "withhold,withheld,confidential,private,vertrouwelijk,vertraulich"
 	publishStems  = forbidStems + ",publish,publicat,publicer,openbaar,veröffentlich,publier,公開,公表,공개,公开"
 	loosePublish  = "public,is public,published,publication,visibility,openbaar,publicatie,öffentlich,público,公開,公表,공개,公开,发布,نشر"
 	looseForbid   = "private,confidential,withhold,withhold use case,internal only,not public,vertrouwelijk,niet openbaar,vertraulich,confidentiel,confidencial,非公開,非公表,비공개,不公开,سري"
 )
-
-// longestMarking is the length in bytes beyond which a text is more than a marking.
-const longestMarking = 40
 
 // isAmong reports whether a head is in a list, without a remark such as "(yes/no)", "Y/N" or a year.
 func isAmong(head, list string) bool {
@@ -64,53 +58,6 @@ func IsPrivateSheet(name string) bool {
 	return (&Column{Head: name}).Forbids() || isMark(name) || slices.ContainsFunc(tokens(name), isMark)
 }
 
-// IsPrivateTitle reports whether a text that stands above or below some cells says that they are not for the public.
-func IsPrivateTitle(text string) bool { return IsPrivateSheet(text) || IsSecretMarking("", text) }
-
-var prohibitions = sync.OnceValue(func() []string { return strings.Split(sureForbid, ",") })
-
-// mentionsProhibition reports whether a text has "Do not publish" or the like anywhere.
-func mentionsProhibition(text string) bool {
-	lower := strings.ToLower(text)
-	return slices.ContainsFunc(prohibitions(), func(phrase string) bool { return strings.Contains(lower, phrase) })
-}
-
-// HasProhibition reports whether such words stand alone in a text. "We do not publish names" forbids nothing.
-func HasProhibition(text string) bool {
-	return mentionsProhibition(text) && standsAlone(text, sureForbid)
-}
-
-// standsAlone reports whether a text has an item of a list between marks of punctuation.
-func standsAlone(text, list string) bool {
-	for part := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune("-–—,;:.!()\n", r) }) {
-		if len(part) <= longestMarking && isAmong(part, list) {
-			return true
-		}
-	}
-	return false
-}
-
-// IsSecretMarking reports whether a cell under a head is nothing but a word such as "Secret", has one that stands alone, or
-// has "Do not publish" or the like. A yes under a head that is such a word counts too.
-func IsSecretMarking(head, text string) bool {
-	if standsAlone(text, markings) || standsAlone(text, sureForbid) {
-		return !strings.Contains(strings.ToLower(text), "non-") // "Non-confidential" says the opposite.
-	}
-	if mentionsProhibition(text) {
-		return true
-	}
-	if len(text) > longestMarking || text == "" {
-		return false
-	}
-	if isYes, _ := cell.YesNo(text); isYes { // What is neither says no yes.
-		return isAmong(head, markings) || isAmong(head, looseMarkings)
-	}
-	return isAmong(text, markings) || isAmong(text, looseMarkings) && hasAny(tokens(head), gradingStems)
-}
-
-// IsGrading reports whether a head asks how secret a row is, as "Marking" and "Classification" do.
-func IsGrading(head string) bool { return hasAny(tokens(head), markingStems) }
-
 // isMarkedPrivate reports whether a head that would mean a field says that its cells are not for the public, as
 // "Supplier (confidential)" does. Recipients may be internal, and personal data sensitive.
 func isMarkedPrivate(head string, f Field) bool {
@@ -121,6 +68,11 @@ func isMarkedPrivate(head string, f Field) bool {
 	}
 	first, _, _ := strings.Cut(head, " ")
 	return len(parts) > 1 && slices.ContainsFunc(parts, isMark) || takesLoose && first != head && isAmong(first, markings)
+}
+
+// isPrivateGroup reports whether the title above some columns says that they are not for the public.
+func isPrivateGroup(title string) bool {
+	return IsPrivateSheet(title) || isAmong(title, looseMarkings) || isMarkedPrivate(title, "")
 }
 
 // doubtsYes reports whether to ask what a yes in a Publish column means. Under "Exempt from

@@ -19,17 +19,22 @@ const mostUsual = 3
 
 // UsualIn counts the values of some rows of a table.
 func UsualIn(t *table.Table, rows []table.Row) Usual {
-	u := Usual{rows: len(rows), counts: make([]map[string]int, len(t.Columns))}
-	for col := range t.Columns {
-		u.counts[col] = countValues(rows, col)
+	return UsualOf(rows, len(t.Columns), table.Row.Cell)
+}
+
+// UsualOf is like UsualIn for so many values of each row, which need not be its cells.
+func UsualOf(rows []table.Row, values int, valueOf func(table.Row, int) string) Usual {
+	u := Usual{rows: len(rows), counts: make([]map[string]int, values)}
+	for col := range values {
+		u.counts[col] = countValues(rows, col, valueOf)
 	}
 	return u
 }
 
-func countValues(rows []table.Row, col int) map[string]int {
+func countValues(rows []table.Row, col int, valueOf func(table.Row, int) string) map[string]int {
 	counts := map[string]int{}
 	for _, row := range rows {
-		counts[spaced(row.Cell(col))]++
+		counts[spaced(valueOf(row, col))]++
 		if len(counts) > mostUsual {
 			return nil
 		}

@@ -45,6 +45,8 @@ func (q RowQuestion) Richer() Field {
 type RowAnswer struct {
 	Column string // empty if the answer is the same for all rows
 	All    bool   // that answer
+	// IsFile adds to a yes under Public that anybody could be given the whole file, and that it is the town's whole list.
+	IsFile bool
 	// Values has the answer for each ValueKey of the column. A row with another value is held back.
 	Values map[string]bool
 }

@@ -23,13 +23,20 @@ import (
 //	    Gate helper: yes
 //	undecided: [Remarks]
 
-// ask is the answer that stands for Mapping.AsksPublic.
-const ask = "ask"
+// The answers that stand for Mapping.AsksPublic and RowAnswer.IsFile.
+const (
+	ask       = "ask"
+	wholeFile = "file"
+)
 
 func (p *parser) rowAnswer(m *Mapping, q RowQuestion) func(*draft.Node) {
 	return func(n *draft.Node) {
 		if q == Public && n.Shape != draft.Map && strings.EqualFold(n.Text, ask) {
 			m.AsksPublic = true
+			return
+		}
+		if q == Public && n.Shape != draft.Map && strings.EqualFold(n.Text, wholeFile) {
+			m.AnswerRows(q, RowAnswer{All: true, IsFile: true})
 			return
 		}
 		if n.Shape != draft.Map {
@@ -105,8 +112,8 @@ func yesOrNo(yes bool) string {
 	return "no"
 }
 
-const publicHelp = "# A script publishes nothing until this is answered: with a rule such as\n" +
-	"# {column: Marking, yes: [Open], no: [Secret]}, with ask, or with yes, which also covers all later rows.\n"
+const publicHelp = "# A script publishes nothing until this is answered. Write file if anybody could be given the whole file.\n" +
+	"# Otherwise write ask, or a rule such as {column: Marking, yes: [Open], no: [Secret]}, and a person reviews the rows.\n"
 
 func (w *writer) rowAnswers(m *Mapping) {
 	for _, q := range RowQuestions(Places) {
@@ -119,6 +126,10 @@ func (w *writer) rowAnswers(m *Mapping) {
 			fmt.Fprintf(w, "%s%s: %q\n", publicHelp, q, open)
 		}
 		if !isAnswered {
+			continue
+		}
+		if a.IsFile {
+			fmt.Fprintf(w, "%s: %s\n", q, wholeFile)
 			continue
 		}
 		if a.Column == "" {

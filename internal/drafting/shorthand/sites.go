@@ -11,11 +11,9 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/coordinates"
-	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 	"github.com/cityproof/cityproof/internal/register/table"
@@ -98,76 +96,10 @@ func readFileOfSites(v value, m protoreflect.Message, encoding string) {
 	if _, err := places.Put(d, stem, append(d.Body.GetDeployment().GetSites(), sites...)); err != nil {
 		at.fail(err.Error(), "")
 	}
-	d.HasFileOfPlaces, d.IsFromWorkbook = true, in.Table.CanHide()
-	d.PrivateSites = slices.Concat(d.PrivateSites, in.PrivateSites(opt, report))
-	d.Cells = append(slices.Clip(d.Cells), in.UsedCells(report))
+	d.HasFileOfPlaces = true
+	d.HasWorkingFile = d.HasWorkingFile || report.WhyReview != ""
+	d.Margins = slices.Concat(d.Margins, report.Margins)
 	d.Account = slices.Concat(d.Account, account(at.text, in, report))
-	for _, c := range in.Mapping.Columns {
-		if c.To.IsPublished() {
-			column := draft.Column{Head: c.Head, Meaning: string(c.To), Sample: sampleOf(in.Table, c.Head), IsGuessed: opt.Mapping.ColumnLike(c.Head) == nil}
-			d.Columns = append(slices.Clip(d.Columns), column)
-		}
-	}
-	unused := slices.DeleteFunc(slices.Clone(report.Columns), func(c importer.ColumnUse) bool {
-		return c.Field != mapping.Unused || c.Filled == 0 && !c.Hidden
-	})
-	for _, c := range unused {
-		d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head})
-	}
-	for _, c := range opt.Mapping.Columns { // A column is empty, or gone, once its cells have slipped into another.
-		if c.To == mapping.Unused {
-			d.Unused = append(slices.Clip(d.Unused), draft.Column{Head: c.Head})
-		}
-	}
-	d.LacksMapping = d.LacksMapping || opt.Mapping.Columns == nil && !opt.Mapping.IsDecided()
-	if needsYes(d, in, opt.Mapping, unused) {
-		assumption.NoteUndecided(d, stem+mapping.Suffix)
-	}
-}
-
-func sampleOf(t *table.Table, header string) (cells []string) {
-	const sampled = 200
-	col := t.Column(header)
-	for _, row := range t.Rows {
-		if cell := row.Cell(col); mapping.HasLetters(cell) && !slices.Contains(cells, cell) {
-			cells = append(cells, cell)
-		}
-		if len(cells) == sampled {
-			break
-		}
-	}
-	return cells
-}
-
-// needsYes reports whether somebody must say that a file's places may be public. Only a new record's plain list needs no
-// yes. A later file may bring back what an earlier one left out, and a further sheet, column or line may be private or tell of secret rows.
-// given is the mapping beside the file, and unused has the filled columns that are not used.
-func needsYes(d *draft.Draft, in *importer.Input, given *mapping.Mapping, unused []importer.ColumnUse) bool {
-	if hasGuessedDetail(d.Columns) {
-		return true
-	}
-	if answer, isAnswered := in.Mapping.RowAnswers[mapping.Public]; isAnswered {
-		isUnknown := func(c importer.ColumnUse) bool { return given.ColumnLike(c.Head) == nil }
-		return answer.Column == "" && slices.ContainsFunc(unused, isUnknown)
-	}
-	return d.Operation != declaration.Publish || in.Mapping.AsksPublic || len(unused) > 0 || in.MayMarkRows()
-}
-
-// hasGuessedDetail reports whether a guess publishes more of a place than its id, one name, its point and its number of devices.
-func hasGuessedDetail(columns []draft.Column) bool {
-	names := 0
-	for _, c := range columns {
-		f := mapping.Field(c.Meaning)
-		isName := f == mapping.Label || f == mapping.Address
-		if isName {
-			names++
-		}
-		isPlain := isName && names == 1 || f == mapping.SiteID || f == mapping.SiteUnits || mapping.IsCoordinate(f)
-		if c.IsGuessed && !isPlain {
-			return true
-		}
-	}
-	return false
 }
 
 func mappingAdvice(name string) string {
@@ -199,11 +131,6 @@ func (v value) openSites(mappingFile, encoding string) (*importer.Input, importe
 	v.rec.d.FilesOfPlaces = append(slices.Clip(v.rec.d.FilesOfPlaces), sha256.Sum256(data))
 	opt.Mapping.Rows = mapping.Places
 	in, err := importer.Open(importer.Table, data, opt)
-	if err == nil && ws.NoteWorkbook != nil {
-		if read := in.WithOpenSheet(importer.Table, data, opt); read.Table != nil && read.Table.CanHide() {
-			err = ws.NoteWorkbook(read, opt)
-		}
-	}
 	switch {
 	case errors.Is(err, importer.ErrNoRows):
 		v.fail("the file lists no place", "")

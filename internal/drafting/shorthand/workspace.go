@@ -6,7 +6,6 @@ import (
 	"golang.org/x/text/language"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/oneline"
 	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -34,9 +33,6 @@ type Workspace struct {
 	// ReadGeoPackage reads a file of sites that needs a database, which this pure package can't open. It is
 	// no key of the file. Package api/client leaves it nil, so that it links no SQLite, and refuses such a file.
 	ReadGeoPackage table.LayerReader
-	// NoteWorkbook is told of each workbook of sites as soon as it is read, so that a folder can remember what it hides. It
-	// is no key either, and may be nil.
-	NoteWorkbook func(*importer.Input, importer.Options) error
 }
 
 // Files gives the files that a declaration names, such as a list of sites or a

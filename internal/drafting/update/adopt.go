@@ -8,7 +8,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/pairing"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -196,25 +195,9 @@ func (r *Result) PublishedWords() (all []declaration.Cell) {
 	return all
 }
 
-// findOrphans returns the rows of the standing imports that the table's card may have lost: a folder may have put
-// back an older one. A row whose id is a digest is none, because only earlier releases signed those.
-func (c *comparison) findOrphans() (all []*said) {
-	if c.log.Card == nil || c.log.Adopts {
-		return nil
-	}
-	for _, r := range c.unowned() {
-		id, was := r.Body.GetSourceId(), describe(r.Body)
-		isDisguised := pairing.IsMadeUp(id) && !pairing.MayBeDigest(id)
-		if r.Stands() && !isList(r) && importer.IsOwnID(id) && (isDisguised || !was.MadeUp) {
-			all = append(all, was)
-		}
-	}
-	return all
-}
-
-// struckEarlier returns the marks of the rows of each import by an earlier release of which the log has a
+// findStruckEarlier returns the marks of the rows of each import by an earlier release of which the log has a
 // part. Somebody has struck the others from its drafts.
-func (c *comparison) struckEarlier() map[string]bool {
+func (c *comparison) findStruckEarlier() map[string]bool {
 	var all []string
 	for _, marks := range c.memory.Imports {
 		if slices.ContainsFunc(marks, func(mark string) bool { return c.byMark[mark] != nil }) {

@@ -15,18 +15,12 @@ type arrival struct {
 	pair  *pair   // nil for a place
 	spots []*spot // of a place, or of a new list
 	marks marks   // none for a list as a whole
-	// whole has all marks of a changed row, also those that its record bears.
-	whole marks
-	// renamed has the marks of the names and ids that it would give to published places.
-	renamed []string
-	// isNew says that it needs the yes of a new row.
+	// isNew says that it has no record, or is a place that agrees with its site in only one of id, point and name.
 	isNew bool
-	// isTwin says that the row would change its record into a declined row with the same name, id or point.
+	// isTwin says that the row would change a place into a declined one with the same id or point.
 	isTwin bool
 	// losesEdits says that a place would begin a new list as its row has it, without what somebody has taken out of its record.
 	losesEdits bool
-	// wasStruck says that only this folder knows that somebody struck it; see struckEarlier.
-	wasStruck bool
 	// saysYes says that a rule lets it out.
 	saysYes bool
 	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
@@ -53,13 +47,8 @@ func (c *comparison) findArrivals() (all []*arrival) {
 			continue
 		}
 		if !c.isPlaces {
-			a.isNew = a.isNew || p.isReused
 			a.saysYes = p.system.Publish == mapping.Keep
 			a.marks = p.newMarks()
-			if p.candidate != nil {
-				a.whole = marksOfSystem(p.system.Drafts[0].Body)
-			}
-			a.isTwin = c.isTwinOfSystem(p)
 		}
 		all = append(all, a)
 	}
@@ -90,7 +79,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 
 	isDone := map[string]bool{}
 	for _, row := range c.Rows {
-		if !row.IsPlace || isDone[row.Key] || moves[row.Key] == nil && c.shifts[row.Key] == nil {
+		if !row.IsPlace || isDone[row.Key] || row.State == Missing {
 			continue
 		}
 		isDone[row.Key] = true
@@ -99,10 +88,8 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 			if m.old == nil || isReused(m.old.site, m.new.site) {
 				a.spots = append(a.spots, m.new)
 			}
-			a.isTwin = a.isTwin || c.isTwinOfPlace(m)
-			if m.old != nil {
-				a.noteChangedPlace(m)
-			}
+			a.isTwin = a.isTwin || c.takesDeclinedName(m)
+			a.losesEdits = a.losesEdits || m.losesEdits()
 		}
 		a.isNew = a.spots != nil
 		a.marks = marksOfPlace(a.spots)
@@ -111,17 +98,13 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 	return all
 }
 
-func (a *arrival) noteChangedPlace(m *move) {
-	if from := m.old.of; m.new.of.candidate == nil && from.candidate != nil {
-		a.losesEdits = a.losesEdits || from.isDoubtful || m.isCorrected() || from.entry != nil && from.entry.Said.differsFromRecords()
+// losesEdits is that field of arrival.
+func (m *move) losesEdits() bool {
+	if m.old == nil || m.new.of.candidate != nil || m.old.of.candidate == nil {
+		return false
 	}
-	a.whole.all = append(a.whole.all, marksOfPlace([]*spot{m.new}).all...)
-	if m.old.site.GetLabel() != m.new.site.GetLabel() {
-		a.renamed = append(a.renamed, m.new.nameMark())
-	}
-	if id := m.new.site.GetId(); id != "" && id != m.old.site.GetId() {
-		a.renamed = append(a.renamed, fingerprint("id", id))
-	}
+	from := m.old.of
+	return from.isDoubtful || m.isCorrected() || from.entry != nil && from.entry.Said.differsFromRecords()
 }
 
 // isReused reports whether two places differ in one of id, point and name, and agree in no more than one.

@@ -40,10 +40,6 @@ type said struct {
 	HasWords bool `json:"has_words,omitempty"`
 	// Unread has the fingerprints of the cells that gave neither codes nor words.
 	Unread map[mapping.Field]string `json:"unread,omitempty"`
-	// Secrets notes the private columns in which a system's row has one. Coded then has the fingerprints of
-	// the public cells that Bodies have only as codes. See shifted.go.
-	Secrets string   `json:"secrets,omitempty"`
-	Coded   []string `json:"coded,omitempty"`
 
 	isNameCut bool // see pairing.Row
 }
@@ -258,7 +254,7 @@ func (c *comparison) compact(base *said, records []*Record, ignored []string) (*
 		published := c.asSaid(r.Body, isList)
 		if len(r.Body.GetWithheld()) > 0 {
 			out.Bodies[i] = stored{withoutWithheld(b.Body, published, r.Body)}
-			out.Unread, out.Coded = nil, nil
+			out.Unread = nil
 		}
 		if isSameBut(out.Bodies[i].Body, published, ignored) {
 			out.Bodies[i] = stored{}

@@ -2,7 +2,6 @@ package update
 
 import (
 	"bytes"
-	"maps"
 	"math"
 	"slices"
 
@@ -18,7 +17,6 @@ type savedPlace struct {
 	Site    []byte `json:"s,omitempty"` // blinded, as protobuf
 	Devices uint32 `json:"n"`
 	Shared  string `json:"c,omitempty"`
-	Secrets string `json:"p,omitempty"`
 }
 
 // site returns the blinded site. One that can't be read is empty, and is the place of no row.
@@ -37,8 +35,6 @@ type listedPlaces struct {
 	// Values has the different fingerprints of each of said.Shared, and Cells the place of each row's among them.
 	Values [][]string `json:"values"`
 	Cells  [][]byte   `json:"cells"`
-	// Secrets has a bit for each row, by the note of a secret.
-	Secrets map[string][]byte `json:"secrets,omitempty"`
 }
 
 // anyCell stands for a filled cell of a column that has more values than a byte tells apart. The details
@@ -73,7 +69,7 @@ func listPlaces(rows []savedPlace, shared int, keys []string, sites []*declarati
 		}
 	}
 
-	l := &listedPlaces{Secrets: map[string][]byte{}}
+	l := &listedPlaces{}
 	isListed := make([]bool, len(rows))
 	var listed []string
 	for i, site := range sites {
@@ -85,12 +81,6 @@ func listPlaces(rows []savedPlace, shared int, keys []string, sites []*declarati
 		at := waiting[key][0]
 		waiting[key] = waiting[key][1:]
 		isListed[at] = true
-		for _, note := range split(rows[at].Secrets, secretSize) {
-			if l.Secrets[note] == nil {
-				l.Secrets[note] = make([]byte, len(sites)/8+1)
-			}
-			l.Secrets[note][len(listed)/8] |= 1 << (len(listed) % 8)
-		}
 		listed = append(listed, rows[at].Shared)
 	}
 
@@ -132,7 +122,6 @@ func codeColumn(rows []string, col int) (values []string, cells []byte) {
 
 // places returns the rows that l stands for.
 func (l *listedPlaces) places(keys []string, sites []*declarationv1.Site) (rows []savedPlace) {
-	notes := slices.Sorted(maps.Keys(l.Secrets))
 	for i, site := range sites {
 		if _, isRowless := slices.BinarySearch(l.Rowless, i); isRowless {
 			continue
@@ -144,11 +133,6 @@ func (l *listedPlaces) places(keys []string, sites []*declarationv1.Site) (rows 
 				value = l.Values[col][cells[n]]
 			}
 			row.Shared += value
-		}
-		for _, note := range notes {
-			if n, bits := len(rows), l.Secrets[note]; n/8 < len(bits) && bits[n/8]&(1<<(n%8)) != 0 {
-				row.Secrets += note
-			}
 		}
 		rows = append(rows, row)
 	}

@@ -166,3 +166,24 @@ func textOf(t *declarationv1.LocalizedText) string {
 	}
 	return t.GetTexts()[0].GetValue()
 }
+
+// textsIn returns the texts of a message, at any depth.
+func textsIn(m protoreflect.Message) (texts []string) {
+	m.Range(func(fd protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+		values := []protoreflect.Value{v}
+		if fd.IsList() {
+			values = itemsOf(v.List())
+		}
+		for _, value := range values {
+			switch fd.Kind() {
+			case protoreflect.StringKind:
+				texts = append(texts, value.String())
+			case protoreflect.MessageKind:
+				texts = append(texts, textsIn(value.Message())...)
+			default:
+			}
+		}
+		return true
+	})
+	return texts
+}

@@ -13,7 +13,7 @@ import (
 )
 
 // cardLayout is that of a card's content. A program refuses a later one.
-const cardLayout = 1
+const cardLayout = 2
 
 // ErrCard means that the content of a card, or of a run, can't be read.
 var ErrCard = errors.New("the card of a table can't be read")
@@ -33,42 +33,20 @@ type Card struct {
 	Offered  *Offered   `json:"offered,omitempty"`
 	Rows     []*entry   `json:"rows,omitempty"`
 	Declined []declined `json:"declined,omitempty"`
-	Warnings
+	// HasHadMargin says that a row of one of the table's files had a margin.
+	HasHadMargin bool `json:"margin,omitempty"`
+	// NeedsReview says that release 0.9.0 had doubts about some rows, which nobody has read since.
+	NeedsReview bool `json:"review,omitempty"`
 	// Kept has the keys of the missing rows whose records somebody has kept.
 	Kept []string `json:"kept,omitempty"`
 	// Runs has the keys of the runs of which some drafts are not signed yet.
 	Runs []string `json:"runs,omitempty"`
 }
 
-// Warnings are what a card has seen of its table that makes a later row wait, although nobody has declined it.
-type Warnings struct {
-	// Hidden has the marks of the unpublished rows that were hidden, or on a sheet with a private name, in
-	// ascending order. They count in every table.
-	Hidden []string `json:"hidden,omitempty"`
-	// Aside is like Hidden for what only this table leaves out: its footnotes, the rows that its mapping
-	// filters, and its other sheets with their rows.
-	Aside []string `json:"aside,omitempty"`
-	// WithoutID has the joined marks of each hidden place, each hidden row without an id, and each row that may be an erased
-	// one, in ascending order. If one leaves the file, it may be among the new rows under another name.
-	WithoutID []string `json:"without_id,omitempty"`
-	// Twinned has the marks that a published row shares with a hidden one, or with a change that was
-	// marked as secret, in ascending order.
-	Twinned []string `json:"twinned,omitempty"`
-	// Untraced has the marks of the unpublished rows that somebody may have left out, in ascending order. See untraced.go.
-	Untraced []string `json:"untraced,omitempty"`
-	// Suspect has the fingerprints of the texts that shifted rows would have gained, in ascending order.
-	Suspect []string `json:"suspect,omitempty"`
-}
-
 // addNoes adds all that another card keeps from going out.
 func (k *Card) addNoes(other *Card) {
 	k.Declined = withDeclined(k.Declined, other.Declined)
-	k.Hidden = union(k.Hidden, other.Hidden)
-	k.Aside = union(k.Aside, other.Aside)
-	k.WithoutID = union(k.WithoutID, other.WithoutID)
-	k.Twinned = union(k.Twinned, other.Twinned)
-	k.Untraced = union(k.Untraced, other.Untraced)
-	k.Suspect = union(k.Suspect, other.Suspect)
+	k.HasHadMargin = k.HasHadMargin || other.HasHadMargin
 }
 
 // Decisions say how a table is read, and what of it may go out.
@@ -80,12 +58,10 @@ type Decisions struct {
 	Unseen []string `json:"unseen,omitempty"`
 	// Sheets has the sheetMark of each sheet, if the table is joined of several.
 	Sheets []string `json:"sheets,omitempty"`
+	// OtherSheets has that of each sheet which the workbook has had beside the chosen ones.
+	OtherSheets []string `json:"other_sheets,omitempty"`
 	// WithYes is what importer.Input.ColumnsWithYes has returned.
 	WithYes []string `json:"with_yes,omitempty"`
-	// IsWorkbook says that the table's last file could hide rows.
-	IsWorkbook bool `json:"workbook,omitempty"`
-	// HasPrivateTitle is what importer.Input has reported of the last file.
-	HasPrivateTitle bool `json:"private_title,omitempty"`
 	// Register is the format of the known register in whose shape the table's file is, or is "".
 	Register string `json:"register,omitempty"`
 	// Only and As are those of importer.Options.
@@ -135,8 +111,8 @@ type entry struct {
 	// IsEdited says that its record has withheld a value, or was first signed with edits. If the log
 	// lacks that record, as after a restore, the row would go out without that.
 	IsEdited bool `json:"edited,omitempty"`
-	// Marks are those of a system's row, with that of its description. Only a run's new rows have them.
-	Marks []string `json:"marks,omitempty"`
+	// Gone has the withdrawals that a run has drafted because the row was missing. It has no Said.
+	Gone *pending `json:"gone,omitempty"`
 
 	isLinked bool // the log has its record
 }
@@ -144,7 +120,7 @@ type entry struct {
 // pending is what the file said when drafts were made of it. It counts once they are signed. If it
 // counted earlier, a change whose draft is thrown away would never be offered again.
 type pending struct {
-	Said   *said             `json:"said"`
+	Said   *said             `json:"said,omitempty"`
 	After  map[string]uint32 `json:"after"` // the revisions that the drafts follow, by subject; 0 for a new assessment
 	Reason string            `json:"reason"`
 }
@@ -162,14 +138,17 @@ func ParseCard(content []byte) (*Card, error) {
 	if err := json.Unmarshal(content, card); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCard, err)
 	}
-	return card, card.check()
+	if err := card.check(); err != nil || card.Layout == cardLayout {
+		return card, err
+	}
+	return card, card.takeLayout1(content)
 }
 
 func (k *Card) check() error {
 	if k.Layout > cardLayout {
 		return fmt.Errorf("%w: a later version of Cityproof wrote it", ErrCard)
 	}
-	if k.Layout != cardLayout || slices.ContainsFunc(k.Rows, isBroken) {
+	if k.Layout < 1 || slices.ContainsFunc(k.Rows, isBroken) {
 		return fmt.Errorf("%w: it is damaged", ErrCard)
 	}
 

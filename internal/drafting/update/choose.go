@@ -21,7 +21,7 @@ type Cells struct {
 	ids    map[string]bool
 	about  map[string]bool // the summaries and purposes, as nameKey
 	points map[[2]int32]bool
-	texts  map[string]bool // the descriptions, as marks.text
+	texts  map[string]bool // the descriptions, as textMark
 }
 
 // CellsOf reads the columns that any of some mappings takes for names, ids and descriptions, and the points of the first.
@@ -130,16 +130,6 @@ type Town struct{ c *comparison }
 // NewTown takes a log whose cards are linked.
 func NewTown(log Log) *Town { return &Town{newComparison(log)} }
 
-// LeftAside reports whether a file has a row that a card's workbook had on another sheet, or that its filter left out.
-func (k *Card) LeftAside(cells Cells) bool {
-	for name := range cells.names {
-		if _, isAside := slices.BinarySearch(k.Aside, nameMark(name)); isAside {
-			return true
-		}
-	}
-	return false
-}
-
 // SharedWith counts the rows of a card that a file has too, also the declined ones.
 func (t *Town) SharedWith(card *Card, cells Cells) (shared int) {
 	for _, e := range card.Rows {
@@ -233,4 +223,13 @@ func FreeName(name string, cards []*Card) string {
 		free = fmt.Sprint(name, "-", n)
 	}
 	return free
+}
+
+// textMark returns the fingerprint of a record's description, or "".
+func textMark(b *declarationv1.Body) string {
+	text := cmp.Or(b.GetDeployment().GetSummary(), b.GetService().GetSummary(), b.GetDataUse().GetSummary())
+	if purposes := b.GetDataUse().GetPurposes(); text == nil && len(purposes) > 0 {
+		text = purposes[0].GetText()
+	}
+	return nameKey(textOf(text))
 }

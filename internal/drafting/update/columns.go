@@ -82,31 +82,30 @@ var labelFields = []mapping.Field{mapping.Label, mapping.Address, mapping.LotAdd
 func (c *comparison) holdLost(p *pair, sc *scope) columns {
 	had, next, inFile := p.had(), maps.Clone(p.says.Columns), columnsOf(c.in.Mapping)
 	for _, f := range slices.Sorted(maps.Keys(had)) {
-		now, why := p.says.Columns[f], Dropped
-		isJustLost := had[f] > now
-		if now > 0 && !isJustLost {
+		now := p.says.Columns[f]
+		isJustLost, isEmptied := had[f] > now, inFile[f] >= max(had[f], 1)
+		if now > 0 && !isJustLost || isEmptied {
 			continue
 		}
-		if next[f] = now; inFile[f] >= max(had[f], 1) {
-			why = Emptied
-		} else if isJustLost {
+		next[f] = now
+		if isJustLost {
 			p.keep(Dropped, cmp.Or(pathOf(p.system, f), "words"))
 		}
 		switch {
 		case now > 0:
-			sc.restarted[pathOf(p.system, f)] = why
+			sc.restarted[pathOf(p.system, f)] = Dropped
 		case f == mapping.Summary && p.kind() != declaration.Deployment:
-			sc.held[pathOf(p.system, f)] = why
+			sc.held[pathOf(p.system, f)] = Dropped
 		case f == mapping.Purpose:
-			sc.held[purposePath] = why
+			sc.held[purposePath] = Dropped
 		case f == mapping.Summary && p.says.Columns[mapping.Purpose] == 0:
-			sc.held[summaryPath], sc.held[purposePath] = why, why
+			sc.held[summaryPath], sc.held[purposePath] = Dropped, Dropped
 		case f == mapping.Summary:
-			if sc.held[summaryPath] = why; isJustLost && (why == Dropped || p.base.body(declaration.Deployment).GetDeployment().GetSummary() != nil) {
-				sc.restarted[purposePath] = why // It began with a summary that was too long.
+			if sc.held[summaryPath] = Dropped; isJustLost {
+				sc.restarted[purposePath] = Dropped // It began with a summary that was too long.
 			}
 		case isJustLost && slices.Contains(labelFields, f):
-			sc.restarted[sitesPath] = why
+			sc.restarted[sitesPath] = Dropped
 		}
 	}
 	return next

@@ -40,7 +40,6 @@ type comparison struct {
 	firsts      map[*Record]*Record
 	revisions   map[string]publication.Record // the earlier ones that were read
 	used        []usedColumn
-	unused      []privateColumn
 	files       map[string]importer.File // the import's attachments, by their hashes
 	erasures    map[string]int           // how many notices of erasure are about a subject
 	lists       map[[sha256.Size]byte][]byte
@@ -54,13 +53,11 @@ type comparison struct {
 	lookalikes map[string]bool // the keys of the new rows that may have erased words
 
 	arrivals    []*arrival
-	shifts      shifts                  // see findShifted
-	unread      map[importer.Line]marks // see unreadRows
 	noes        noes
-	ruled       []declined         // the rows that stay private without anybody being asked
-	isPresent   map[*declined]bool // the file has its row
-	needsOwnYes map[string]bool    // the keys of the rows that go on waiting, whatever becomes of the cause
-	isOnlyHeld  bool               // see dropOnlyHeld
+	isUnseenRow map[importer.Line]bool // the rows that were left out, and have a record or a site
+	isOnlyHeld  bool                   // see dropOnlyHeld
+	returning   map[*Record]bool       // see findReturning
+	margins     *margins               // see marginOf
 
 	private     []*privateSystem
 	unpublished []*importer.System // the rows and lists that are only for filings, or have turned private
@@ -93,7 +90,7 @@ type pair struct {
 	ignored []string // the paths that the file does not speak for
 
 	isDoubtful bool // it may hold erased text
-	isReused   bool // only its id leads to its record
+	isBack     bool // a run has withdrawn its record, and its row is in the file again
 	isChosen   bool // the officer has said that it continues its record
 
 	list // of a table of places
@@ -123,11 +120,11 @@ func Compare(in *importer.Input, opt importer.Options, log Log, memory []byte) (
 	if err := c.run(in, opt, memory); err != nil {
 		return nil, err
 	}
+	c.noteErasedCells()
 	if err := c.hold(); err != nil {
 		return nil, err
 	}
 
-	c.noteErasedCells()
 	c.countHeld(Choices{})
 	return c.Result, c.dropOnlyHeld()
 }
@@ -137,6 +134,8 @@ func newComparison(log Log) *comparison {
 	c.c = c
 	c.marking = &marking{comparison: c}
 	c.lookalikes = map[string]bool{}
+	c.isUnseenRow = map[importer.Line]bool{}
+	c.returning = map[*Record]bool{}
 	c.index()
 	c.indexPrivate()
 	return c
@@ -158,9 +157,9 @@ func (c *comparison) run(in *importer.Input, opt importer.Options, memory []byte
 	}
 	c.restoreSources()
 	c.take()
-	steps := []func() error{c.pairSystems, c.keepPrivate, c.compareSystems, c.explain}
+	steps := []func() error{c.pairSystems, c.keepPrivate, c.findReturning, c.compareSystems, c.explain}
 	if c.isPlaces {
-		steps = []func() error{c.pairLists, c.keepPrivate, c.checkDivision, c.compareLists, c.explain}
+		steps = []func() error{c.pairLists, c.keepPrivate, c.findReturning, c.checkDivision, c.compareLists, c.explain}
 	}
 	for _, step := range steps {
 		if err := step(); err != nil {
@@ -242,7 +241,6 @@ func (c *comparison) take() {
 			c.used = append(c.used, newUsedColumn(column, at))
 		}
 	}
-	c.unused = privateColumns(c.in.Table, c.in.Mapping)
 	for _, s := range c.trace.Systems {
 		p := &pair{system: s, says: c.saidBy(s, c.in.Mapping)}
 		if c.isPlaces {
@@ -288,8 +286,6 @@ func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 		for _, column := range c.trace.Shared {
 			s.Shared = append(s.Shared, column.To)
 		}
-	} else {
-		c.noteSecrets(s, system)
 	}
 	return s
 }
@@ -354,22 +350,19 @@ func (c *comparison) refusals(r *Record, body *declarationv1.Body) (n int) {
 func (c *comparison) note(p *pair, why Why, fields []string) {
 	n := Note{Key: p.record.Key(), Why: why, Subject: p.record.Statement.Subject, Name: p.name(), Fields: fields}
 	isUnsure := why == Corrected && c.IsAdoption && p.trust != remembered // The cell may have gone back to its first value.
-	n.IsUnsettled = why == Emptied || why == Unread || why == Needed || isUnsure
+	n.IsUnsettled = why == Unread || why == Needed || isUnsure
 	if p.system != nil {
 		n.Line, n.Sheet = p.system.Line, p.system.Sheet
 	}
 	if c.isPlaces { // A list has many rows, and its first is rarely the one that is meant.
 		n.Line, n.Sheet = 0, ""
 	}
-	if why == Emptied && p.emptiedAt != nil {
-		n.Line, n.Sheet = p.emptiedAt.Line, p.emptiedAt.Sheet
-	}
 	c.Notes = append(c.Notes, n)
 }
 
 // noteKept adds the notes about what merging has left undone.
 func (c *comparison) noteKept(p *pair) {
-	for _, why := range []Why{Omitted, Withheld, Unread, Coded, Dropped, Emptied, Needed, Shared, Corrected} {
+	for _, why := range []Why{Omitted, Withheld, Unread, Coded, Dropped, Needed, Shared, Corrected} {
 		if fields := p.kept[why]; fields != nil {
 			c.note(p, why, fields)
 		}
@@ -386,7 +379,7 @@ func (p *pair) name() string {
 
 // row returns the pair as a difference.
 func (p *pair) row(state State) Row {
-	r := Row{State: state, Name: p.name(), Fields: p.changed, Overrides: p.overrides, Translations: p.translations}
+	r := Row{State: state, Name: p.name(), Fields: p.changed, Overrides: p.overrides, Translations: p.translations, IsBack: p.isBack}
 	if p.system != nil {
 		r.Line, r.Sheet, r.Key = p.system.Line, p.system.Sheet, "new/"+p.system.Drafts[0].Nickname()
 		r.Index, r.IsList = p.system.Row, p.new != nil
@@ -400,7 +393,7 @@ func (p *pair) row(state State) Row {
 // isInert notes a row whose record is withdrawn or erased, and reports whether it is one.
 func (c *comparison) isInert(p *pair) bool {
 	switch {
-	case p.record.Stands():
+	case p.stands():
 		return false
 	case p.system != nil && p.record.Body == nil:
 		c.note(p, Erased, nil)

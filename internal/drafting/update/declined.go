@@ -2,7 +2,6 @@ package update
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -17,55 +16,34 @@ import (
 	"github.com/cityproof/cityproof/internal/register/table"
 )
 
-// This file knows a row again that somebody has declined, or that a rule keeps private. One of its id,
+// This file knows a row again that the town has kept out: by a no, by a rule, by hiding it or by keeping it for filings. One of its id,
 // its point and its name is enough for that.
 
 // declined is such a row.
 type declined struct {
 	Marks []string `json:"marks"`
-	// By stands for the rule or the marked draft that keeps it private. It is empty for a person's no.
+	// By stands for the rule or the marked draft that keeps it private, or is byHiding. It is empty for a person's no.
 	By string `json:"by,omitempty"`
-	// Text is that of its marks.
-	Text string `json:"text,omitempty"`
-	// Cells has the fingerprints of the texts that it has had in ownColumns, in ascending order.
-	Cells []string `json:"cells,omitempty"`
-	// HasID says that it is a system with an id of its own, so that a row with another one is not it.
-	HasID bool `json:"has_id,omitempty"`
-	// IsGone says that no new row need be suspected of being this one under another name.
-	IsGone bool `json:"gone,omitempty"`
+	// On is the day on which it was first kept out. Release 0.9.0 noted none.
+	On string `json:"on,omitempty"`
+	// IsOwn says that it counts only in its own table.
+	IsOwn bool `json:"own,omitempty"`
 }
 
-func (d declined) key() string { return strings.Join(d.Marks, " ") + " " + d.Text }
+// byHiding is the By of a row that a workbook has hidden.
+const byHiding = "hidden"
+
+func (d declined) key() string { return strings.Join(d.Marks, " ") }
 
 // marks are the fingerprints by which a row is known.
 type marks struct {
 	all []string
 	// number is that of an id which is a bare number, or "". Any table has a row 3.
 	number string
-	// text is that of a system's description, or "". Several rows may share it, so it only raises a doubt.
-	text  string
-	hasID bool // see declined.HasID
 }
 
-func (m marks) declinedBy(by string) declined {
-	return declined{Marks: m.all, By: by, Text: m.text, HasID: m.hasID}
-}
-
-// withText returns all marks, and that of the description.
-func (m marks) withText() []string {
-	if m.text == "" {
-		return m.all
-	}
-	return append(slices.Clip(m.all), m.text)
-}
-
-// textMark returns marks.text.
-func textMark(b *declarationv1.Body) string {
-	text := cmp.Or(b.GetDeployment().GetSummary(), b.GetService().GetSummary(), b.GetDataUse().GetSummary())
-	if purposes := b.GetDataUse().GetPurposes(); text == nil && len(purposes) > 0 {
-		text = purposes[0].GetText()
-	}
-	return nameKey(textOf(text))
+func (m marks) declinedBy(by string, now time.Time) declined {
+	return declined{Marks: m.all, By: by, On: declaration.DateOf(now).String()}
 }
 
 func nameMark(name string) string { return fingerprint("name", name) }
@@ -103,7 +81,6 @@ func (m *marks) addLabel(label string) {
 
 func marksOfSystem(b *declarationv1.Body) (m marks) {
 	s := describe(b)
-	m.text, m.hasID = textMark(b), !s.MadeUp
 	for _, name := range declaration.Name(b).GetTexts() { // Another sheet may have only its translation.
 		if key := nameKey(name.GetValue()); key != "" && !slices.Contains(m.all, nameMark(key)) {
 			m.all = append(m.all, nameMark(key))
@@ -133,15 +110,15 @@ type noes map[string][]*no
 
 type no struct {
 	*declined
-	isOwn   bool // of this table's card
-	isLocal bool // of the folder's memory
+	isOfCard bool // of this table's card
+	isLocal  bool // of the folder's memory
 }
 
 func (c *comparison) indexNoes() {
 	c.noes = noes{}
-	add := func(rows []declined, isOwn, isLocal bool) {
+	add := func(rows []declined, isOfCard, isLocal bool) {
 		for i := range rows {
-			n := &no{&rows[i], isOwn, isLocal}
+			n := &no{&rows[i], isOfCard, isLocal}
 			for _, mark := range n.Marks {
 				c.noes[mark] = append(c.noes[mark], n)
 			}
@@ -157,7 +134,7 @@ func (c *comparison) indexNoes() {
 	add(c.memory.Declined, false, true)
 	for _, t := range c.memory.Tables {
 		for _, mark := range t.Held {
-			add([]declined{{Marks: []string{mark}, IsGone: true}}, false, true)
+			add([]declined{{Marks: []string{mark}}}, false, true)
 		}
 	}
 }
@@ -166,7 +143,7 @@ func (c *comparison) indexNoes() {
 func (all noes) find(m marks) (found []*no) {
 	for _, mark := range m.all {
 		for _, n := range all[mark] {
-			if (n.isOwn || mark != m.number) && !slices.Contains(found, n) {
+			if (n.isOfCard || mark != m.number && !n.IsOwn) && !slices.Contains(found, n) {
 				found = append(found, n)
 			}
 		}
@@ -187,16 +164,14 @@ func ruleOf(m *mapping.Mapping) string {
 // isFreed reports whether the rule that kept a row of this table private now lets it out. Once the table has a
 // card, somebody must have changed that rule: a changed cell may only be that of an older file.
 func (c *comparison) isFreed(n *no, a *arrival) bool {
-	if n.By == "" || !n.isOwn && !n.isLocal {
+	switch {
+	case n.By == "" || !n.isOfCard && !n.isLocal:
 		return false
+	case n.By == byHiding: // Before a table's first signature she may clear a filter. A CSV file shows all rows by itself.
+		return n.isLocal && !c.card.HasRecords() && c.in.Table.CanHide()
 	}
 	wasPlainNo := n.By == ruleMark("")
 	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes && c.isRuleNew()
-}
-
-// isFreedByRule reports whether a row was declined, and a changed rule lets it out. It has a declined row's texts by right.
-func (c *comparison) isFreedByRule(a *arrival) bool {
-	return slices.ContainsFunc(c.noes.find(a.marks), func(n *no) bool { return c.isFreed(n, a) })
 }
 
 func (c *comparison) isRuleNew() bool {
@@ -208,18 +183,8 @@ func (c *comparison) isRuleNew() bool {
 	})
 }
 
-// isTwinOfSystem reports whether a row would give its record the description of a declined row that is known by
-// the same name or id. It may be that row, after the record's own has left the file.
-func (c *comparison) isTwinOfSystem(p *pair) bool {
-	if p.candidate == nil || p.record.Body == nil || len(c.noes) == 0 {
-		return false
-	}
-	m := marksOfSystem(p.system.Drafts[0].Body)
-	return m.text != "" && m.text != textMark(p.record.Body) && slices.ContainsFunc(c.noes.find(m), func(n *no) bool { return n.Text == m.text })
-}
-
-// isTwinOfPlace reports whether a row would give a place the name of a declined one with the same id or point.
-func (c *comparison) isTwinOfPlace(m *move) bool {
+// takesDeclinedName reports whether a row would give a place the name of a declined one with the same id or point.
+func (c *comparison) takesDeclinedName(m *move) bool {
 	if m.old == nil || len(c.noes) == 0 || m.old.site.GetLabel() == m.new.site.GetLabel() {
 		return false
 	}
@@ -227,24 +192,6 @@ func (c *comparison) isTwinOfPlace(m *move) bool {
 	others := marksOfPlace([]*spot{m.new})
 	others.all = slices.DeleteFunc(others.all, func(mark string) bool { return mark == name })
 	return slices.ContainsFunc(c.noes.find(others), func(n *no) bool { return slices.Contains(n.Marks, name) })
-}
-
-// declinedTexts returns the descriptions of the declined rows, but for those of a published row.
-func (c *comparison) declinedTexts() map[string]bool {
-	texts := map[string]bool{}
-	for _, all := range c.noes {
-		for _, n := range all {
-			if n.Text != "" {
-				texts[n.Text] = true
-			}
-		}
-	}
-	for _, p := range c.pairs {
-		if len(texts) > 0 && p.candidate != nil && p.record.Body != nil {
-			delete(texts, textMark(p.record.Body))
-		}
-	}
-	return texts
 }
 
 // byDraft is the declined.By of a row that is kept for filings. Its own draft may be signed once it has lost that mark.
@@ -258,14 +205,14 @@ func (r *Run) WithDrafts(card *Card, drafts []*draft.Draft, files declaration.Ge
 	for _, d := range rowsAmong(drafts) {
 		origin, _ := assumption.OriginOf(d)
 		if !origin.IsList {
-			added = append(added, marksOfSystem(d.Body).declinedBy(byDraft(origin)))
+			added = append(added, marksOfSystem(d.Body).declinedBy(byDraft(origin), now))
 			continue
 		}
 		sites, _ := c.sitesOf(&Record{Record: draft.Peek(d, "", now)}) // A list that can't be read is in no filing either.
 		for _, site := range sites {
 			var m marks
 			m.addSite(site)
-			added = append(added, m.declinedBy(byDraft(origin)))
+			added = append(added, m.declinedBy(byDraft(origin), now))
 		}
 	}
 
@@ -284,14 +231,6 @@ func begunCard(name string, d Decisions) *Card {
 	card := &Card{Name: name, Layout: cardLayout, Decisions: d, Offered: &Offered{Decisions: d}}
 	card.Mapping = string(d.Sealed().Within(&mapping.Mapping{}).Format(nil))
 	return card
-}
-
-// leftOutMarks returns the marks of the rows that are in no draft, by their lines.
-func (c *comparison) leftOutMarks() map[importer.Line]marks {
-	if len(c.Report.Left) == 0 && !slices.ContainsFunc(c.in.Table.Sheets, isHiddenSheet) {
-		return nil
-	}
-	return marksByLine(c.in, c.opt, c.in.LinesWithout(c.Report.Left))
 }
 
 // marksByLine reads a table's rows whatever the answers say of them, but for some.
@@ -334,114 +273,84 @@ func DeclinedLines(in *importer.Input, opt importer.Options, log Log, memory []b
 	return lines
 }
 
-// findPrivate notes the rows that stay private without anybody being asked, and the declined rows that
-// the file has. Those that it lacks may be among its new rows, under other names.
-func (c *comparison) findPrivate(arrivals []*arrival) {
-	rule := ruleOf(c.in.Mapping)
-	var present []marks
+// ruledRows returns the rows that stay private without anybody being asked.
+func (c *comparison) ruledRows() (rows []declined) {
+	rule, now := ruleOf(c.in.Mapping), c.opt.Now
 	for _, s := range c.unpublished {
-		m := marksOfSystem(s.Drafts[0].Body)
-		row := c.declinedAt(s.Row, m, "")
-		if s.Publish == mapping.LeaveOut {
-			row.By = rule
-		}
-		if !c.isPlaces {
-			c.ruled = append(c.ruled, row)
-			present = append(present, m)
-			continue
-		}
-		for _, place := range c.spotsOf(s, nil) {
-			m := marksOfPlace([]*spot{place})
-			c.ruled = append(c.ruled, c.declinedAt(place.place.Row, m, ""))
-			present = append(present, m)
+		switch {
+		case c.isPlaces:
+			for _, place := range c.spotsOf(s, nil) {
+				rows = append(rows, marksOfPlace([]*spot{place}).declinedBy("", now))
+			}
+		case s.Publish == mapping.LeaveOut:
+			rows = append(rows, marksOfSystem(s.Drafts[0].Body).declinedBy(rule, now))
+		default:
+			rows = append(rows, marksOfSystem(s.Drafts[0].Body).declinedBy("", now))
 		}
 	}
 
-	hasPrivatePlace := c.isPlaces && slices.ContainsFunc(c.Report.Left, isPrivateLine)
-	if hasPrivatePlace || len(c.card.Declined) > 0 {
-		byLine := c.leftOutMarks()
-		present = slices.AppendSeq(present, maps.Values(byLine))
-		isPrivate := map[importer.Line]bool{}
-		for _, left := range c.Report.Left {
-			if c.isPlaces && isPrivateLine(left) {
-				isPrivate[importer.Line{Sheet: left.Sheet, Number: left.Line}] = true
-			}
-		}
-		for i, row := range c.in.Table.Rows {
-			if at := lineOf(row); isPrivate[at] && byLine[at].all != nil {
-				c.ruled = append(c.ruled, c.declinedAt(i+1, byLine[at], rule))
-			}
-		}
+	private := slices.DeleteFunc(slices.Clone(c.Report.Left), func(left importer.Left) bool { return !isPrivateLine(left) })
+	if !c.isPlaces || len(private) == 0 {
+		return rows
 	}
-
-	for _, a := range arrivals {
-		present = append(present, a.marks)
+	byLine := marksByLine(c.in, c.opt, c.in.LinesWithout(private))
+	for _, left := range private {
+		rows = append(rows, byLine[importer.Line{Sheet: left.Sheet, Number: left.Line}].declinedBy(rule, now))
 	}
-	c.isPresent = map[*declined]bool{}
-	for _, m := range present {
-		for _, n := range c.noes.find(m) {
-			c.isPresent[n.declined] = true
-		}
-	}
+	return rows
 }
 
-func isPrivateLine(left importer.Left) bool { return left.Reason == importer.Private }
-
-// missingDeclined returns the rows that were declined in this table, and are no longer in its file.
-func (c *comparison) missingDeclined() (rows []declined) {
-	for i, row := range c.card.Declined {
-		if !row.IsGone && !c.isPresent[&c.card.Declined[i]] {
+// struckPlaces returns the rows of a list that its record lacks, because somebody has taken them out. The list
+// forgets such a row once a file lacks it.
+func (c *comparison) struckPlaces() (rows []declined) {
+	for _, p := range c.pairs {
+		for _, s := range p.old {
+			if s.at >= 0 || s.key == "" || s.other != nil && s.other.place != nil {
+				continue
+			}
+			m := marks{all: []string{fingerprint("place", where(s.site))}}
+			if id := s.site.GetId(); id != "" {
+				m.all = append(m.all, fingerprint("id", id))
+			}
+			row := m.declinedBy("", c.opt.Now)
+			row.IsOwn = true
 			rows = append(rows, row)
 		}
 	}
 	return rows
 }
 
-// declinedAfter returns what the card and the folder's memory keep of the declined rows after some choices.
-func (c *comparison) declinedAfter(choices Choices) (ofCard, ofFolder []declined) {
-	held, isShown := c.held(choices), setOf(choices.Shown)
-	added := slices.Clone(c.ruled)
-	isFreed, isTicked := map[*declined]bool{}, map[*declined]bool{}
-	mayHide := false    // a new row that nobody has decided about may be a missing declined one
-	isAnswered := false // somebody has decided about such a row
+func isPrivateLine(left importer.Left) bool { return left.Reason == importer.Private }
+
+// declinedAfter returns what the card and the folder's memory keep of the declined rows. held has the keys of the rows
+// that wait, and isShown those that a person was asked about.
+func (c *comparison) declinedAfter(held, isShown map[string]bool) (ofCard, ofFolder []declined) {
+	added := slices.Concat(c.ruledRows(), c.hiddenRows())
+	isFreed := map[*declined]bool{}
 	for _, a := range c.arrivals {
-		key := a.row.Key
-		isAnswered = isAnswered || a.row.Doubt == MayBeRenamed && (!held[key] || isShown[key])
 		for _, n := range c.noes.find(a.marks) {
 			isFreed[n.declined] = c.isFreed(n, a)
-			isTicked[n.declined] = !held[key]
-		}
-		for _, twin := range c.missingTwins(a) {
-			isTicked[twin] = !held[key]
 		}
 		switch {
-		case !held[key] || a.marks.all == nil:
+		case !held[a.row.Key]:
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
 		case a.row.Doubt == HeldBefore:
-			added = append(added, c.declinedAt(a.row.Index, a.marks, a.heldBy))
-		case isShown[key], a.wasStruck:
-			added = append(added, c.declinedAt(a.row.Index, a.marks, ""))
-		default:
-			mayHide = true
+			added = append(added, declined{Marks: a.marks.all, By: a.heldBy, On: a.row.KeptOutOn})
+		case isShown[a.row.Key] && a.row.State == New:
+			added = append(added, a.marks.declinedBy("", c.opt.Now))
 		}
 	}
 
 	isPublished := c.unmovedPlaces()
 	next := func(rows []declined) (out []declined) {
 		for i, row := range rows {
-			row.IsGone = isTicked[&rows[i]] || !c.isPresent[&rows[i]] && (row.IsGone || isAnswered && !mayHide)
 			if !isFreed[&rows[i]] && !isPublished[row.key()] {
 				out = append(out, row)
 			}
 		}
 		return out
 	}
-	ofFolder = withDeclined(next(c.memory.Declined), added)
-	for i := range ofFolder {
-		ofFolder[i].IsGone = false // Only a card knows the table that a row belongs to.
-		ofFolder[i].Cells = nil
-	}
-	return withDeclined(next(c.card.Declined), added), ofFolder
+	return withDeclined(next(c.card.Declined), append(added, c.struckPlaces()...)), withDeclined(next(c.memory.Declined), added)
 }
 
 // unmovedPlaces returns the declined.key of each place that is published as the file has it. Somebody has said
@@ -457,12 +366,12 @@ func (c *comparison) unmovedPlaces() map[string]bool {
 
 	keys := map[string]bool{}
 	for _, p := range c.pairs {
-		if p.candidate == nil || p.why != "" || !p.record.Stands() {
+		if p.candidate == nil || p.why != "" || !p.stands() {
 			continue
 		}
 		for _, s := range p.new {
 			if !isMoved[s] && s.key != "" {
-				keys[marksOfPlace([]*spot{s}).declinedBy("").key()] = true
+				keys[declined{Marks: marksOfPlace([]*spot{s}).all}.key()] = true
 			}
 		}
 	}
@@ -486,8 +395,8 @@ func withDeclined(rows, added []declined) []declined {
 			at[key] = len(rows)
 			rows = append(rows, row)
 		default:
-			rows[i].Cells = union(rows[i].Cells, row.Cells)
-			if rows[i].By != "" { // No rule undoes a person's no.
+			rows[i].IsOwn = rows[i].IsOwn && row.IsOwn
+			if rows[i].By != "" && row.By != byHiding { // No rule undoes a person's no.
 				rows[i].By = row.By
 			}
 		}

@@ -181,7 +181,6 @@ func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declar
 }
 
 // losesTotal reports whether nothing supports the total of a list any longer, once it has some sites.
-// A site keeps its number when its cell is emptied, and so still supports one.
 //
 // Releases up to 0.7.0 counted a row without a number as one device. Such a total stays until the
 // places are edited, because an unchanged table signs nothing.

@@ -23,7 +23,7 @@ import (
 // Drafts returns what is to be signed and saved. Each call returns drafts of its own. It must not be
 // called by two goroutines at once.
 func (r *Result) Drafts(choices Choices) (*Outcome, error) {
-	choices = r.withPlacesKept(choices)
+	choices = r.Followed(choices)
 	held := r.c.held(choices)
 	c, err := r.c.without(r.c.countHeld(choices))
 	if err != nil {
@@ -42,7 +42,6 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 
 	r.c.noteConfirmed(out, held)
 	r.c.keepUnsigned(run)
-	run.Card.Kept = r.c.goneErased(held)
 	for _, row := range r.Rows {
 		if row.State == Missing && !choices.Yes[row.Key] && (row.IsKept || choices.Keep[row.Key]) {
 			run.Card.Kept = append(run.Card.Kept, row.Key)
@@ -50,15 +49,10 @@ func (r *Result) Drafts(choices Choices) (*Outcome, error) {
 	}
 
 	r.noteUpdate(out)
-	hidden, aside := r.c.hiddenInFile()
-	run.Card.Hidden, run.Card.Aside = r.c.hiddenAfter(hidden, aside, held)
-	run.Card.WithoutID = r.c.withoutIDAfter(hidden, held, setOf(choices.Shown))
-	run.Card.Twinned = r.c.twinnedAfter(held)
-	run.Card.Untraced = r.c.untracedAfter(held)
-	run.Card.Suspect = r.c.suspectAfter(held)
+	r.c.noteReview(out, choices)
 	var ofFolder []declined
-	run.Card.Declined, ofFolder = r.c.declinedAfter(choices)
-	out.Memory, err = r.c.remember(ofFolder, r.c.hiddenInFolder(hidden, held))
+	run.Card.Declined, ofFolder = r.c.declinedAfter(held, setOf(choices.Shown))
+	out.Memory, err = r.c.remember(ofFolder)
 	return out, err
 }
 
@@ -74,27 +68,11 @@ func (r *Result) KeepAll() Choices {
 	return choices
 }
 
-// withPlacesKept lets the changed places of a list stay too, if that list is kept while it waits as a whole.
-func (r *Result) withPlacesKept(choices Choices) Choices {
-	isKept := map[declaration.Subject]bool{}
-	for _, list := range r.Doubtful {
-		isKept[list.Subject] = isKept[list.Subject] || list.IsList && list.Doubt == Adopted && choices.Keep[list.Key]
-	}
-
-	choices.Keep = maps.Clone(choices.Keep)
-	for _, row := range r.Rows {
-		if row.State == Changed && isKept[row.Subject] {
-			choices.Keep[row.Key] = true
-		}
-	}
-	return choices
-}
-
 // noteConfirmed tells the run which of its new rows were declined or in doubt, and go out all the same.
 func (c *comparison) noteConfirmed(out *Outcome, held map[string]bool) {
 	isConfirmed, listed := map[int]bool{}, newListedRows(c.log.Stops)
 	for _, a := range c.arrivals {
-		isPlain := a.row.Doubt == Unticked || a.row.Doubt == MayBeRenamed || a.row.Doubt == ""
+		isPlain := a.row.Doubt == Marked || a.row.Doubt == ""
 		isFreed := c.noes.find(a.marks) != nil || a.saysYes && listed.hasRow(&arrival{pair: a.pair, spots: a.spots})
 		if !held[a.row.Key] && (!isPlain || isFreed) {
 			isConfirmed[a.row.Index] = true
@@ -109,10 +87,12 @@ func (c *comparison) noteConfirmed(out *Outcome, held map[string]bool) {
 	}
 }
 
-// keepUnsigned lets the next card keep the rows that are in the file, and in drafts that the log lacks.
+// keepUnsigned lets the next card keep the rows that were struck from drafts, and those that are in the file and in
+// drafts that the log lacks.
 func (c *comparison) keepUnsigned(run *Run) {
 	for _, e := range c.card.Rows {
-		if !e.isLinked && slices.ContainsFunc(c.pairs, func(p *pair) bool { return p.candidate == nil && p.says.isRowOf(e.Said) }) {
+		isNewRow := func(p *pair) bool { return p.candidate == nil && p.says.isRowOf(e.Said) }
+		if !e.isLinked && (e.Subject == "" || e.IsEdited || slices.ContainsFunc(c.pairs, isNewRow)) {
 			run.Card.Rows = append(run.Card.Rows, e)
 		}
 	}
@@ -127,11 +107,7 @@ func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*
 		if p.candidate == nil {
 			if c.isPlaces || !held[p.row(New).Key] { // A list that is held has no rows here.
 				c.addNew(out, p)
-				e := &entry{Mark: p.mark(), Said: c.withPlaces(p, p.says, choices)}
-				if !c.isPlaces {
-					e.Marks = p.newMarks().withText()
-				}
-				run.New = append(run.New, e)
+				run.New = append(run.New, &entry{Mark: p.mark(), Said: c.withPlaces(p, p.says, choices)})
 			}
 			continue
 		}
@@ -146,7 +122,8 @@ func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*
 			return nil, err
 		}
 		if next != nil && p.system != nil && isSettled[p.record.Key()] {
-			next = c.settled(p, next)
+			next = new(*next) // A value that stays although its cell was not understood now counts as the record's own.
+			next.Bodies, next.Unread = p.says.Bodies, p.says.Unread
 		}
 		if drafts != nil && reason == "" {
 			return nil, ErrNoReason
@@ -181,29 +158,6 @@ func (c *comparison) outcome(choices Choices, held map[string]bool, run *Run) (*
 	return out, c.err
 }
 
-// settled returns a base in which a row says just what the file does. A value that stays although its cell
-// was emptied or not understood then counts as the record's own, and nobody is asked about it again.
-func (c *comparison) settled(p *pair, next *said) *said {
-	out := *next
-	out.Bodies, out.Unread = p.says.Bodies, p.says.Unread
-	if !p.isEmptied {
-		return &out
-	}
-
-	written := map[string]savedPlace{}
-	for _, s := range p.new {
-		saved := s.saved()
-		written[string(saved.Site)+saved.Shared] = s.asWritten
-	}
-	out.Places = slices.Clone(next.Places)
-	for i, saved := range out.Places {
-		if place, isInFile := written[string(saved.Site)+saved.Shared]; isInFile {
-			out.Places[i] = place
-		}
-	}
-	return &out
-}
-
 func reasonOf(typed string) string { return strings.Join(strings.Fields(typed), " ") }
 
 func (c *comparison) addNew(out *Outcome, p *pair) {
@@ -230,13 +184,13 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 	switch {
 	case p.record.Body == nil:
 		return nil, nil, nil
-	case !p.record.Stands() && p.system != nil && isYes:
+	case !p.stands() && p.system != nil && isYes:
 		return c.retire(p.record, declaration.Reinstate), nil, nil
 	case p.record.Stands() && isYes && p.why == Private:
 		return c.retire(p.record, declaration.Withdraw), nil, nil
 	case p.record.Stands() && p.system == nil && isYes && (p.why == Untold || p.why == "" && (!c.isPlaces || p.isAsked)):
 		return c.retire(p.record, declaration.Withdraw), nil, nil
-	case !p.record.Stands() || p.why != "" || p.system == nil && !c.isPlaces:
+	case !p.stands() || p.isBack && choices.Keep[p.record.Key()] || p.why != "" || p.system == nil && !c.isPlaces:
 		return nil, nil, nil
 	}
 	if c.isPlaces && p.system != nil {
@@ -256,13 +210,16 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 		}
 	}
 	if !c.isPlaces {
-		return drafts, p.next, nil
+		return c.withReinstated(p, drafts), p.next, nil
 	}
 	if next = p.next; p.system == nil && p.trust == remembered {
 		next = p.base
 	}
 	drafts, err = c.withSites(p, drafts, choices)
-	return drafts, c.withPlaces(p, next, choices), err
+	if len(drafts) > 0 && drafts[0].Target == p.record.Key() && drafts[0].Operation == declaration.Withdraw {
+		return drafts, nil, err // The record has its places still, should their rows come back.
+	}
+	return c.withReinstated(p, drafts), c.withPlaces(p, next, choices), err
 }
 
 // retire returns the drafts that withdraw or reinstate a system with its parts.
@@ -448,6 +405,9 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 // signed, or nil if the base stays.
 func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason string) (*entry, error) {
 	e, err := c.entryAsItIs(p)
+	if err == nil {
+		e.Gone = c.goneAfter(p, drafts, reason)
+	}
 	if err != nil || next == nil || drafts == nil && c.keepsBase(p, next) {
 		return e, err
 	}
@@ -460,7 +420,7 @@ func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason
 			continue
 		}
 		after[d.Target] = r.Statement.Revision
-		if at := slices.Index(records, r); at >= 0 && d.Operation == declaration.Amend {
+		if at := slices.Index(records, r); at >= 0 && d.Operation != declaration.Withdraw {
 			amended := *r.Statement
 			amended.Revision++
 			records[at] = &Record{Record: publication.Record{Statement: &amended, Body: d.Body}}
@@ -510,6 +470,6 @@ func (c *comparison) keepsBase(p *pair, next *said) bool {
 			!slices.ContainsFunc(c.moves, func(m *move) bool { return m.new != nil && m.new.of == p })
 	}
 	withholds := slices.ContainsFunc(c.partsOf(p.record), withholdsValue)
-	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords && p.base.hasSecretsOf(next) &&
+	return p.entry != nil && !c.isPlaces && !withholds && p.base.key() == next.key() && p.base.HasWords == next.HasWords &&
 		maps.Equal(p.base.Columns, next.Columns) && maps.Equal(p.base.Unread, next.Unread) && isSameBodies(p.base, next, p.ignoredPaths())
 }

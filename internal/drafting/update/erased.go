@@ -110,35 +110,3 @@ func (c *comparison) listsAfterErasure() map[string]bool {
 	}
 	return lists
 }
-
-// missingErased returns the pairs of the table's wholly erased systems whose rows the file lacks.
-func (c *comparison) missingErased() (all []*pair) {
-	for _, p := range c.pairs {
-		if !c.isPlaces && p.system == nil && p.entry != nil && p.record.Body == nil {
-			all = append(all, p)
-		}
-	}
-	return all
-}
-
-// erasedOrphans returns the rows of those that a new row may continue in other words, and under another id.
-// That holds for the first file that lacks them.
-func (c *comparison) erasedOrphans() (all []*said) {
-	for _, p := range c.missingErased() {
-		if !slices.Contains(c.card.Kept, p.record.Key()) {
-			all = append(all, &said{MadeUp: true})
-		}
-	}
-	return all
-}
-
-// goneErased returns their keys, as far as no row that is held may be theirs.
-func (c *comparison) goneErased(held map[string]bool) (keys []string) {
-	mayHide := slices.ContainsFunc(c.Doubtful, func(row Row) bool { return held[row.Key] && row.Doubt == MayBeRenamed })
-	for _, p := range c.missingErased() {
-		if !mayHide || slices.Contains(c.card.Kept, p.record.Key()) {
-			keys = append(keys, p.record.Key())
-		}
-	}
-	return keys
-}

@@ -109,6 +109,12 @@ func (m *merger) list(path string, fd protoreflect.FieldDescriptor, s sides) {
 	l.match()
 	l.replace()
 	l.addAndRemove()
+	for _, b := range l.base {
+		state, isMapped := l.cellOf(path, b.blinded)
+		if isMapped && state == importer.Empty && slices.Contains(m.changed, path) {
+			m.empty(path + b.slot)
+		}
+	}
 	for _, f := range l.file {
 		// The words of a period depend on the other periods, and on the program's version.
 		if f.ours != nil && f.base != nil && !f.isGone && (fd.Name() != "retention" || slices.Contains(m.changed, path)) {
@@ -302,10 +308,9 @@ func (l *listMerge) addAndRemove() {
 				continue
 			}
 		case !isRead:
+		case l.isBlank(l.path, b.blinded):
 		case l.trust == completed:
 			why = Corrected
-		case l.isBlank(l.path, b.blinded):
-			why = Emptied
 		case isNeeded || l.keepAll:
 			why = Needed
 		default:
@@ -316,7 +321,7 @@ func (l *listMerge) addAndRemove() {
 		if why != "" {
 			l.keep(why, l.path)
 		}
-		if l.trust == remembered || why == Emptied {
+		if l.trust == remembered {
 			l.carried = append(l.carried, b)
 		}
 	}

@@ -6,10 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-
-	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 const (
@@ -32,16 +28,9 @@ type memory struct {
 	Tables []*known `json:"tables,omitempty"`
 	// Declined has the rows that were declined in this folder. They count even if nothing is ever signed.
 	Declined []declined `json:"declined,omitempty"`
-	// Hidden has the marks of the unpublished rows that this folder has seen hidden, in ascending order.
+	// Hidden and NotAll are only read. See takeEarlierNoes.
 	Hidden []string `json:"hidden,omitempty"`
-	// NotAll has the marks of the rows of which somebody has said that not all may be public, in ascending order.
 	NotAll []string `json:"not_all,omitempty"`
-	// KeptBack has the columns that the folder's last reading of each table has kept private.
-	KeptBack []keptBack `json:"kept_back,omitempty"`
-	// TakenBack has the marks of the columns that the folder has taken back, by the fingerprint of their table's name.
-	TakenBack map[string][]string `json:"taken_back,omitempty"`
-	// Drafted has the folder's last runs with new rows.
-	Drafted []draftedRun `json:"drafted,omitempty"`
 
 	// Imports has the marks of the systems of each plain import by such a release. Columns and Words have
 	// its columns and the wordMark of each cell that it kept, by the fingerprint of those marks.
@@ -73,6 +62,7 @@ func parseMemory(data []byte) (*memory, error) {
 	if slices.ContainsFunc(m.Tables, func(t *known) bool { return t == nil || slices.ContainsFunc(t.Entries, isDamaged) }) {
 		return nil, fmt.Errorf("%w: %s is damaged", ErrMemory, MemoryFile)
 	}
+	m.takeEarlierNoes()
 	return m, nil
 }
 
@@ -84,15 +74,11 @@ func (m *memory) format() ([]byte, error) {
 	return append(data, '\n'), err
 }
 
-// remember returns the memory's content with this table's private rows, and with some that are declined or hidden.
+// remember returns the memory's content with this table's private rows, and with some that are declined.
 // It returns nil if that is what the memory has.
-func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) {
+func (c *comparison) remember(rows []declined) ([]byte, error) {
 	out := *c.memory
 	out.Declined = rows
-	out.Hidden = hidden
-	out.KeptBack = c.keptBackAfter()
-	out.TakenBack = c.takenBackAfter()
-	out.Drafted = c.draftedAfter()
 
 	if c.filed != nil {
 		isFiled := map[string]bool{}
@@ -108,7 +94,7 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 			}
 		}
 	}
-	if c.given.memory == nil && c.filed == nil && len(rows)+len(hidden)+len(out.KeptBack)+len(out.TakenBack) == 0 {
+	if c.given.memory == nil && c.filed == nil && len(rows) == 0 {
 		return nil, nil
 	}
 
@@ -117,35 +103,4 @@ func (c *comparison) remember(rows []declined, hidden []string) ([]byte, error) 
 		return nil, err
 	}
 	return content, nil
-}
-
-// WithFile returns the content of a MemoryFile with what a file hides, its private columns and the drafts that it overtakes, or nil if
-// it has all that already. It needs no log and no decision, so a reading that goes no further is remembered too.
-func WithFile(content []byte, in *importer.Input, opt importer.Options) ([]byte, error) {
-	m, err := parseMemory(content)
-	if err != nil {
-		return nil, err
-	}
-
-	c := newComparison(Log{})
-	c.in, c.opt, c.Report = in, opt, &importer.Report{}
-	if in.Table.CanHide() {
-		rows, _ := c.hiddenInFile()
-		m.Hidden = union(m.Hidden, joinMarks(rows))
-	}
-	m.KeptBack = withReading(m.KeptBack, in.Table, func(column table.Column) bool {
-		said := in.Mapping.ColumnLike(column.Head)
-		isRule := !said.IsUsed() && keepsRowsOut(in.Mapping, mapping.Column{Head: column.Head})
-		return column.Hidden && !in.Mapping.Hidden || said.IsPrivate() || isRule
-	})
-	m.outdate(in)
-	if content == nil && m.Hidden == nil && m.KeptBack == nil {
-		return nil, nil
-	}
-
-	next, err := m.format()
-	if err != nil || bytes.Equal(next, content) {
-		return nil, err
-	}
-	return next, nil
 }

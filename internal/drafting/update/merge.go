@@ -42,6 +42,7 @@ type merger struct {
 type effects struct {
 	changed      []string         // paths
 	kept         map[Why][]string // paths
+	emptied      []string         // the paths and the headers whose values go because their cells are empty
 	offered      []Cell
 	isCitys      bool // it has changed more than the words that were offered
 	hasRemoved   bool
@@ -52,6 +53,12 @@ type effects struct {
 func (e *effects) change(path string) {
 	if !slices.Contains(e.changed, path) {
 		e.changed = append(e.changed, path)
+	}
+}
+
+func (e *effects) empty(column string) {
+	if !slices.Contains(e.emptied, column) {
+		e.emptied = append(e.emptied, column)
 	}
 }
 
@@ -72,6 +79,9 @@ func (e *effects) add(other *effects) {
 		for _, path := range paths {
 			e.keep(why, path)
 		}
+	}
+	for _, column := range other.emptied {
+		e.empty(column)
 	}
 	e.offered = append(e.offered, other.offered...)
 	e.overrides, e.translations = e.overrides || other.overrides, e.translations || other.translations
@@ -112,7 +122,7 @@ func (m *merger) message(path string, s sides) {
 			m.inner(at, fd, s)
 		default:
 			m.value(at, fd, s)
-			m.keepEmptiedTranslations(at, fd, s)
+			m.dropEmptiedTranslations(at, fd, s)
 		}
 	}
 }
@@ -143,7 +153,10 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 	}
 	isSaid, isDerived := s.file.Has(fd), m.reach(path) == derived
 	isUntouched := agree(ours, s.base, fd)
-	switch why := m.stays(path, fd, isSaid); {
+	isEmpty := m.isEmpty(path, fd)
+	switch why := m.stays(path); {
+	case isEmpty && m.trust == completed && (!isSaid || path != summaryPath && path != purposePath):
+		m.carry(fd, s)
 	case why != "" && m.trust != completed:
 		if s.ours.Has(fd) && s.base.Has(fd) && !agree(s.base, s.said, fd) && !agree(ours, s.said, fd) {
 			m.keep(why, path)
@@ -159,7 +172,7 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		m.carry(fd, s)
 	case agree(ours, s.said, fd):
 	case agree(s.base, s.said, fd):
-		if !isDerived && !m.withholds(path) {
+		if !isDerived && !isEmpty && !m.withholds(path) {
 			m.keep(Corrected, path)
 		}
 	case m.withholds(path):
@@ -179,6 +192,9 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		m.overrides, m.hasRemoved = m.overrides || !isUntouched, true
 		s.ours.Clear(fd)
 		m.change(path)
+	}
+	if isEmpty && slices.Contains(m.changed, path) {
+		m.empty(path)
 	}
 }
 

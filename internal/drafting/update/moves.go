@@ -29,7 +29,7 @@ type move struct {
 
 // isCompared reports whether a pair's places can be held against each other.
 func (p *pair) isCompared() bool {
-	return p.candidate == nil || p.record.Stands() && p.why == "" && !declaration.WithholdsSites(p.record.Body)
+	return p.candidate == nil || p.stands() && p.why == "" && !declaration.WithholdsSites(p.record.Body)
 }
 
 func (c *comparison) compareLists() error {
@@ -72,7 +72,7 @@ func (c *comparison) compareLists() error {
 		return err
 	}
 	for _, p := range c.pairs {
-		if p.candidate != nil && p.record.Stands() && p.why == "" {
+		if p.candidate != nil && p.stands() && p.why == "" {
 			c.compareList(p)
 		}
 	}
@@ -217,7 +217,7 @@ func (m *move) after() *declarationv1.Site {
 func (m *move) changesNothing() bool { return m.old.at >= 0 && proto.Equal(m.before(), m.after()) }
 
 // changedCells returns the cells about the whole system that differ between two rows. Where a
-// cell was emptied, the new row takes the fingerprint of the old one.
+// column is hidden, the new row takes the fingerprint of the old one.
 func (c *comparison) changedCells(new, old *spot) (out []Cell) {
 	if old.shared == "" || old.shared == new.shared {
 		return nil
@@ -227,9 +227,8 @@ func (c *comparison) changedCells(new, old *spot) (out []Cell) {
 		switch {
 		case at < 0 || at+fingerprintSize > len(old.shared) || old.shared[at:at+fingerprintSize] == fingerprint(new.place.Shared[i]):
 		case old.shared[at:at+fingerprintSize] == anyCell && new.place.Shared[i] != "":
-		case new.place.Shared[i] == "" && new.of == old.of:
+		case new.place.Shared[i] == "" && c.isUnreadable(c.in.Table.Column(column.Head), new.place.Row):
 			new.shared = new.shared[:i*fingerprintSize] + old.shared[at:at+fingerprintSize] + new.shared[(i+1)*fingerprintSize:]
-			new.of.empty(column.To)
 		default:
 			out = append(out, Cell{column.Head, new.place.Shared[i]})
 		}
@@ -302,6 +301,7 @@ func (c *comparison) findMissing(gone []*spot) error {
 		case !m.isUnseen:
 			c.Rows = append(c.Rows, Row{Key: m.key, State: Missing, IsPlace: true, Name: name, List: s.of.name(), Subject: subject})
 		case s.other != nil:
+			c.isUnseenRow[importer.Line{Sheet: s.other.place.Sheet, Number: s.other.place.Line}] = true
 			c.Notes = append(c.Notes, Note{Key: m.key, Why: Unseen, Line: s.other.place.Line, Sheet: s.other.place.Sheet, Name: name, Subject: subject})
 		default:
 			c.Notes = append(c.Notes, Note{Key: m.key, Why: Unseen, Name: name, Subject: subject})
@@ -314,9 +314,6 @@ func (c *comparison) findMissing(gone []*spot) error {
 func (c *comparison) compareList(p *pair) {
 	if p.system != nil {
 		c.mergeList(p, func(m *move) bool { return m.isUnseen })
-		if p.isEmptied {
-			p.keep(Emptied, sitesPath)
-		}
 		if p.isCorrected && !p.hasLost(labelFields...) {
 			p.keep(Corrected, "deployment.sites")
 		}
@@ -336,11 +333,6 @@ func (c *comparison) compareList(p *pair) {
 // show, the system keeps what that row may have said.
 func (c *comparison) mergeList(p *pair, stays func(*move) bool) {
 	sc := c.scopeOf(p, p.candidate, p.record)
-	for _, f := range p.emptied { // The other rows can't say what holds for this one.
-		if sc.states[f.Path()] == importer.Filled {
-			sc.states[f.Path()] = importer.Unread
-		}
-	}
 	isTouched := false
 	for _, m := range c.moves {
 		sc.onlyAdds = sc.onlyAdds || m.new == nil && m.old.of == p && stays(m)

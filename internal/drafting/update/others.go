@@ -164,12 +164,12 @@ func (o *otherRecords) mayHaveRowsOf(r *Record) bool {
 // Objection is a reason against signing a draft that was made without the town's records, or before they changed.
 type Objection struct {
 	Draft *draft.Draft
-	Name  string // of its row, its place or its column
+	Name  string // of its row or its place
 	Doubt Doubt
 	// Record is the one that it is about, if any.
 	Record string
-	// IsListed says that no update can settle it, as when the stop list raises it. Allowing erased words does.
-	IsListed bool
+	// Key names its row or its place, as in a Review.
+	Key string
 }
 
 // Objections holds some numbered drafts against the noes of the town, and of the folder whose MemoryFile has
@@ -189,7 +189,7 @@ func Objections(log Log, memory []byte, drafts []*draft.Draft, files declaration
 		return nil, err
 	}
 	c.indexNoes()
-	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(log.Stops), hidden: c.hiddenSinceDrafts()}
+	t := &tester{comparison: c, others: c.newOtherRecords(), listed: newListedRows(log.Stops)}
 	for _, e := range c.card.Rows {
 		if e.isLinked {
 			t.others.rowOf[c.bySubject[e.Subject]] = e.Said
@@ -216,37 +216,35 @@ func Objections(log Log, memory []byte, drafts []*draft.Draft, files declaration
 func (t *tester) objectionsTo(d *draft.Draft, public *Record) (all []Objection, _ error) {
 	origin, hasOrigin := assumption.OriginOf(d)
 	isImport := d.Operation == declaration.Publish && (hasOrigin || importer.IsOwnID(d.Body.GetSourceId()))
-	if !isImport && !d.HasFileOfPlaces && len(t.noes)+len(t.listed.rows)+len(t.hidden.others) == 0 {
+	if !isImport && !d.HasFileOfPlaces && len(t.noes)+len(t.listed.rows) == 0 {
 		return nil, nil
 	}
 	sites, _ := t.sitesOf(public) // A list that is not here is the published one.
-	all = slices.Concat(t.declinedPlaces(d, sites), t.placeWithNoForAll(d, sites), t.markedPrivate(d, sites), t.beyondPublished(d, sites))
+	all = t.declinedPlaces(d, sites)
+	about := Objection{Draft: d, Name: title(d.Body), Key: keyOfDraft(d)}
 	isNewList := isImport && (origin.IsList || isList(public))
 	if erased := t.erasedPlaces(d); erased != "" && (isNewList || d.HasFileOfPlaces) && t.gainsPlace(d, sites) {
-		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: MayBeErased, Record: erased, IsListed: true})
-	}
-	if d.Unused != nil && len(t.renamedPlaces(d, sites)) > 0 {
-		all = append(all, Objection{Draft: d, Name: title(d.Body), Doubt: Shifted, IsListed: true})
+		about.Doubt, about.Record = MayBeErased, erased
+		return append(all, about), nil
 	}
 	if !isImport {
 		isOther := func(r *Record) bool { return r.Key() != d.Subject.String() }
 		if at := slices.IndexFunc(t.withholders, isOther); at >= 0 && d.HasFileOfPlaces && t.gainsPlace(d, sites) {
-			all = append(all, MayHaveWithheld(d, t.withholders[at].Key()))
+			about.Doubt, about.Record = MayBeWithheld, t.withholders[at].Key()
+			all = append(all, about)
 		}
 		return all, nil
 	}
 
 	var twin *Record
 	var err error
-	about := Objection{Draft: d, Name: title(d.Body)}
 	switch {
 	case isNewList:
 		twin, err = t.others.atPlaceOf(d.Body, sites, func(*Record) bool { return true })
-	case t.noes.stops(d, marksOfSystem(d.Body)), t.hidden.has(marksOfSystem(d.Body)):
+	case t.noes.stops(d, marksOfSystem(d.Body)):
 		about.Doubt = HeldBefore
 	default:
 		about.Doubt, about.Record = t.listed.doubtOf(d.Body)
-		about.IsListed = about.Doubt != ""
 		twin, err = t.others.twinOfSystem(d.Body)
 	}
 
@@ -278,27 +276,6 @@ func (t *tester) erasedPlaces(d *draft.Draft) string {
 	return ""
 }
 
-// MayHaveWithheld returns the objection to a draft's file of places while another record withholds its own.
-func MayHaveWithheld(d *draft.Draft, record string) Objection {
-	return Objection{Draft: d, Name: title(d.Body), Doubt: MayBeWithheld, Record: record, IsListed: true}
-}
-
-// renamedPlaces returns those of a draft's places that its record has today, and whose labels it has nowhere.
-func (t *tester) renamedPlaces(d *draft.Draft, sites []*declarationv1.Site) map[*declarationv1.Site]bool {
-	isPublished, hasLabel := t.publishedPlaces(d), map[string]bool{}
-	for _, s := range t.sitesBefore(d) {
-		hasLabel[table.Key(s.GetLabel())] = true
-	}
-
-	isRenamed := map[*declarationv1.Site]bool{}
-	for _, s := range sites {
-		if isPublished[whereabouts(s)] && s.Label != nil && !hasLabel[table.Key(s.GetLabel())] {
-			isRenamed[s] = true
-		}
-	}
-	return isRenamed
-}
-
 // sitesBefore returns the places that a draft's record has today.
 func (t *tester) sitesBefore(d *draft.Draft) []*declarationv1.Site {
 	r := t.bySubject[d.Subject.String()]
@@ -323,26 +300,17 @@ func (t *tester) gainsPlace(d *draft.Draft, sites []*declarationv1.Site) bool {
 	return slices.ContainsFunc(sites, func(s *declarationv1.Site) bool { return !isPublished[whereabouts(s)] })
 }
 
-// declinedPlaces returns the places of a draft that somebody has declined or hidden, and that its record lacks today.
+// declinedPlaces returns the places of a draft that the town has kept out, and that its record lacks today.
 func (t *tester) declinedPlaces(d *draft.Draft, sites []*declarationv1.Site) (all []Objection) {
-	hidden := hiddenRows{t.keptOutOf(d), t.hidden.others}
-	if len(t.noes)+len(t.listed.rows)+len(hidden.own)+len(hidden.others) == 0 {
+	if len(t.noes)+len(t.listed.rows) == 0 {
 		return nil
 	}
-	isPublished, isRenamed := t.publishedPlaces(d), t.renamedPlaces(d, sites)
+	isPublished := t.publishedPlaces(d)
 	for _, s := range sites {
 		var m marks
-		if isRenamed[s] { // Sorting one column gives it another row's name.
-			m.addLabel(s.GetLabel())
-		} else {
-			m.addSite(s)
-		}
-		if d.HasFileOfPlaces {
-			m.addLabel(withoutID(s.GetLabel()))
-		}
-		isDeclined := t.noes.stops(d, m) || hidden.has(m)
-		if (isRenamed[s] || !isPublished[whereabouts(s)]) && (isDeclined || t.listed.hasPlace(s)) {
-			all = append(all, Objection{Draft: d, Name: siteName(s), Doubt: HeldBefore, IsListed: !isDeclined})
+		m.addSite(s)
+		if !isPublished[whereabouts(s)] && (t.noes.stops(d, m) || t.listed.hasPlace(s)) {
+			all = append(all, Objection{Draft: d, Name: siteName(s), Key: keyOfSite(s), Doubt: HeldBefore})
 		}
 	}
 	return all

@@ -50,7 +50,7 @@ func (c *comparison) isSharedBeyond(part, system *Record) bool {
 func (c *comparison) dataUseOf(system *Record) (use *Record, hasOthers bool) {
 	names := declaration.DataUses(system.Body)
 	for _, name := range names {
-		if r := c.bySubject[name]; r != nil && r.Stands() && (isPartOf(r, system) || len(names) == 1 && !c.isSharedBeyond(r, system)) {
+		if r := c.bySubject[name]; r != nil && c.stands(r) && (isPartOf(r, system) || len(names) == 1 && !c.isSharedBeyond(r, system)) {
 			return r, false
 		}
 	}
@@ -60,7 +60,7 @@ func (c *comparison) dataUseOf(system *Record) (use *Record, hasOthers bool) {
 // assessmentsOf returns the standing assessments that were imported with a system.
 func (c *comparison) assessmentsOf(system *Record) (out []*Record) {
 	for _, r := range c.namedBy[system.Key()] {
-		if r.Stands() && r.Body.GetAssessment() != nil && isPartOf(r, system) {
+		if c.stands(r) && r.Body.GetAssessment() != nil && isPartOf(r, system) {
 			out = append(out, r)
 		}
 	}

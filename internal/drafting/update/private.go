@@ -282,12 +282,14 @@ func (c *comparison) withFiles(d *draft.Draft) *draft.Draft {
 	for _, f := range c.filesOf(d.Body, nil) {
 		d.Files = append(slices.DeleteFunc(d.Files, func(old draft.File) bool { return old.SHA256 == f.SHA256 }), f)
 	}
-	d.Files = slices.DeleteFunc(d.Files, func(f draft.File) bool {
-		return !slices.ContainsFunc(declaration.Attachments(declaration.Joined(d.Body)), func(a *declarationv1.Attachment) bool {
-			return bytes.Equal(a.GetSha256(), f.SHA256[:])
-		})
-	})
+	d.Files = slices.DeleteFunc(d.Files, func(f draft.File) bool { return !isAttached(d.Body, f) })
 	return d
+}
+
+func isAttached(b *declarationv1.Body, f draft.File) bool {
+	return slices.ContainsFunc(declaration.Attachments(declaration.Joined(b)), func(a *declarationv1.Attachment) bool {
+		return bytes.Equal(a.GetSha256(), f.SHA256[:])
+	})
 }
 
 // followPrivate merges what has changed in a row into its drafts, which keep the officer's answers.

@@ -37,12 +37,8 @@ type Log struct {
 	Card  *Card
 	// Adopts says that the file may continue imported records that no card has.
 	Adopts bool
-	// AllowsNew says that a new row needs no yes of its own, unless something speaks against it.
-	AllowsNew bool
-	// HasPerson says that somebody sees the differences before they are signed.
-	HasPerson bool
-	// IsMappingChosen says that somebody has named or edited the mapping for this reading.
-	IsMappingChosen bool
+	// AllowsErased says that a row need not wait for its erased words.
+	AllowsErased bool
 	// Same has the subject of the record that a new row continues under another name, by the row's key.
 	Same map[string]string
 	// Stops has what was erased, and what release 0.8.0 left out. It may be nil.
@@ -129,8 +125,13 @@ type Row struct {
 	IsKept bool
 	// Erased has the headers of the public columns in which the row has words of the stop list.
 	Erased []string
-	// Rare has the cells that few or none of the published rows have. They may be private.
-	Rare []Cell
+	// Follows says that a missing row is withdrawn unless somebody keeps it.
+	Follows bool
+	// IsBack says that a changed row was missing, and that its record is reinstated.
+	IsBack bool
+	// KeptOutOn is the day on which a row that is HeldBefore was first kept out, or "". WasHidden says that a workbook hid it.
+	KeptOutOn string
+	WasHidden bool
 }
 
 // FieldAssessments is among a row's Fields if its system gains an assessment. That is a new record,
@@ -160,7 +161,6 @@ type Why string
 const (
 	Corrected Why = "corrected" // the record differs from a cell that has not changed
 	Withheld  Why = "withheld"  // its value is withheld, so the cell is not compared
-	Emptied   Why = "emptied"   // the cell was emptied, which does not say that there is none
 	Unread    Why = "unread"    // the cell has changed, was not understood, and is not kept as words
 	Coded     Why = "coded"     // the cell's words were not understood, and the record needs its earlier codes
 	Dropped   Why = "dropped"   // the file lacks a column that it had
@@ -226,17 +226,18 @@ type Choices struct {
 	// Keep has the keys of the changed and missing rows, and of the unsettled notes, whose records stay as
 	// they are. Nobody is asked about such a row again until it changes again.
 	Keep map[string]bool
-	// Confirm has the keys of the Doubtful rows to publish, or All. The key of an unsettled note keeps only
+	// Confirm has the keys of the rows with a yes of their own. The key of an unsettled note keeps only
 	// the values that it is about.
 	Confirm []string
-	// Shown has the keys of the Doubtful rows that a person was asked about. Those without her yes are declined.
+	// Shown has the keys of the rows that a person was asked about. Without her yes, a new one is declined, and a changed one waits.
 	Shown []string
+	// IsReviewed says that a person was shown the Review, or that a script has its code.
+	IsReviewed bool
+	// ReviewsLater says that the new rows go into drafts which are reviewed when they are signed. A mark then holds none of them.
+	ReviewsLater bool
 	// AddWords is the yes to Result.Offers.
 	AddWords bool
 }
-
-// All stands in Choices.Confirm for every row that is only new. See Doubt.
-const All = "all"
 
 // settled returns the keys that are kept or confirmed.
 func (c Choices) settled() map[string]bool {

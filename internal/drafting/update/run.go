@@ -1,6 +1,7 @@
 package update
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
@@ -37,10 +38,8 @@ type Run struct {
 	New  []*entry `json:"new,omitempty"`
 	// Confirmed has the marks of those that may go out although something speaks against them.
 	Confirmed []string `json:"confirmed,omitempty"`
-	// Guessed has the headers of the columns that only a guess publishes. Written has those that a mapping
-	// publishes which names no table, and so may be a saved guess.
-	Guessed []string `json:"guessed,omitempty"`
-	Written []string `json:"written,omitempty"`
+	// IsPublic says that its drafts need no review.
+	IsPublic bool `json:"public,omitempty"`
 	// IsUpdate says that the town has published the table before.
 	IsUpdate bool `json:"update,omitempty"`
 	// Dated is the day or year that the table states of itself, or "".
@@ -49,19 +48,33 @@ type Run struct {
 	// Read is the linked card that the run has read, or nil. A run from a file lacks it.
 	Read *Card  `json:"-"`
 	noes string // see noesOf
+	// IsUnreviewed says that its drafts must not be signed as they are, because nobody has read their review.
+	IsUnreviewed bool `json:"-"`
+	// Margins has those of the new rows that are not signed yet, by their marks. The ID is not made of them.
+	Margins map[string][]draft.Margin `json:"-"`
+
+	written []byte // what ParseRun has read, without the margins
 }
 
 // ParseRun reads what Format has written. Its errors wrap ErrCard.
 func ParseRun(content []byte) (*Run, error) {
-	r := &Run{}
-	if err := json.Unmarshal(content, r); err != nil {
+	content, margins, _ := bytes.Cut(content, []byte("\n"))
+	r := &Run{ID: runID(content), written: content}
+	err := json.Unmarshal(content, r)
+	if err == nil && len(margins) > 0 {
+		err = json.Unmarshal(margins, &r.Margins)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCard, err)
 	}
 	if r.Card == nil || slices.ContainsFunc(r.New, isBroken) {
 		return nil, fmt.Errorf("%w: it is damaged", ErrCard)
 	}
-	r.ID = runID(content)
-	return r, r.Card.check()
+
+	if err := r.Card.check(); err != nil || r.Card.Layout == cardLayout {
+		return r, err
+	}
+	return r, r.takeLayout1(content)
 }
 
 func runID(content []byte) string { return fmt.Sprintf("%.6x", sha256.Sum256(content)) }
@@ -78,8 +91,19 @@ func (r *Run) key() string {
 // IsOpenIn reports whether a card, which may be nil, was written for the run, and still takes its drafts.
 func (r *Run) IsOpenIn(card *Card) bool { return card != nil && slices.Contains(card.Runs, r.key()) }
 
-// Format returns the run as JSON.
+// Format returns the run as one line of JSON, and its margins as a second one.
 func (r *Run) Format() []byte {
+	if len(r.Margins) == 0 {
+		return r.withoutMargins()
+	}
+	margins, _ := json.Marshal(r.Margins) // They have only texts and numbers.
+	return slices.Concat(r.withoutMargins(), []byte("\n"), margins)
+}
+
+func (r *Run) withoutMargins() []byte {
+	if r.written != nil {
+		return r.written
+	}
 	content, _ := json.Marshal(r) // It has only texts, numbers and bodies.
 	return content
 }
@@ -99,7 +123,7 @@ func (o *Outcome) Conclude(name string, isNamed bool, decisions Decisions) {
 		return
 	}
 
-	r.ID = runID(r.Format())
+	r.ID = runID(r.withoutMargins())
 	for _, d := range o.New {
 		assumption.NoteOrigin(d, assumption.Origin{Table: name, Run: r.ID, Row: o.pairs[d].mark(), IsList: o.of.isPlaces})
 	}
@@ -107,18 +131,13 @@ func (o *Outcome) Conclude(name string, isNamed bool, decisions Decisions) {
 
 func (p *pair) mark() string { return markOf(p.system.Drafts[0].Body) }
 
-// noesOf stands for the rows that some cards have declined, and for their warnings.
+// noesOf stands for the rows that some cards have declined.
 func noesOf(cards []*Card) string {
 	var all []string
 	for _, card := range cards {
 		for _, row := range card.Declined {
 			all = append(all, row.key())
 		}
-		all = append(all, card.Hidden...)
-		all = append(all, card.Aside...)
-		all = append(all, card.Twinned...)
-		all = append(all, card.Untraced...)
-		all = append(all, card.Suspect...)
 	}
 	slices.Sort(all)
 	return fingerprint(all...)
@@ -142,7 +161,7 @@ func (r *Run) Decides() bool {
 		return true
 	}
 	return r.Card.Sealed().Disagreements(was.Sealed()) != nil || len(r.Card.Sealed().Columns) != len(was.Sealed().Columns) ||
-		!slices.Equal(r.Card.Unseen, was.Unseen) || noesOf([]*Card{r.Card}) != noesOf([]*Card{was})
+		!slices.Equal(r.Card.Unseen, was.Unseen) || r.Card.HasHadMargin != was.HasHadMargin || noesOf([]*Card{r.Card}) != noesOf([]*Card{was})
 }
 
 // IsAllPrivate reports whether the run has declined rows, and no new one that may be signed.
@@ -163,7 +182,8 @@ func (r *Run) OnlyNoes() *Card {
 		next.Mapping, next.Offered = string(within.Format(nil)), nil
 	}
 	next.Unseen = union(next.Unseen, r.Card.Unseen)
-	if !isNarrower && slices.Equal(next.Unseen, r.Read.Unseen) && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
+	isAsRead := slices.Equal(next.Unseen, r.Read.Unseen) && next.HasHadMargin == r.Read.HasHadMargin
+	if !isNarrower && isAsRead && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
 		return nil
 	}
 	r.noteOnlyNoes(next)
@@ -267,7 +287,7 @@ func (r *Run) begin(old *Card) (next *Card, isWhole bool) {
 	case r.hasRead(old):
 	case old.IsBegun():
 		next.Declined = slices.Clone(old.Declined)
-		next.Warnings = old.Warnings
+		next.HasHadMargin = old.HasHadMargin
 		next.addNoes(r.Card)
 	default:
 		next, isWhole = old.clone(), false
@@ -314,14 +334,13 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 	seen := newColumnsSeen(r.Card.Sealed())
 	isReplaced, isOpen := map[string]bool{}, false
-	var struck, unsigned, signed []*entry
+	var struck []*entry
 	for _, row := range r.New {
 		records := byRow[row.Mark]
 		if records == nil || kindOf(records[0].Body) != row.Said.kind() {
 			isOpen = isOpen || !isSigned[row.Said.key()]
 			if !isSigned[row.Said.key()] && !isWaiting[row.Said.key()] {
 				struck = append(struck, &entry{Mark: row.Mark, Said: row.Said.identity()})
-				unsigned = append(unsigned, row)
 			}
 			continue
 		}
@@ -335,13 +354,11 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 		sites, _ := c.sitesOf(records[0]) // Sending reports a list that can't be read.
 		seen.note(row.Said, records, sites)
 		added = append(added, e)
-		signed = append(signed, row)
 		isReplaced[row.Said.key()] = true
 	}
 
 	next.Rows = slices.DeleteFunc(next.Rows, func(e *entry) bool { return !e.isLinked && isReplaced[e.Said.key()] })
 	next.Rows = slices.Concat(next.Rows, added, struck)
-	next.noteStruck(unsigned, signed)
 	key := r.key()
 	next.Runs = slices.DeleteFunc(next.Runs, func(other string) bool { return other == key })
 	if len(added) > 0 || isOpen { // The signing may also stop halfway.

@@ -46,7 +46,9 @@ type scope struct {
 	isList, addsWords bool
 	// isEarlier says that the base may come from a release that kept no words.
 	isEarlier bool
-	isShown   func(declaration.Cell) bool
+	// isRemembered says that the base has only what the file said, so that an empty cell was emptied.
+	isRemembered bool
+	isShown      func(declaration.Cell) bool
 }
 
 // neverMerged are the fields of a draft that no cell fills.
@@ -63,6 +65,7 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	sc.addsWords = c.addsWords && !p.isDoubtful
 	sc.isEarlier, sc.isList = !of.base.HasWords, c.isPlaces
 	sc.isShown = c.isShown
+	sc.isRemembered = of.trust != completed
 	state := func(f mapping.Field, path string) {
 		if cell, isMapped := s.Cells[f]; isMapped {
 			sc.states[path] = max(sc.states[path], cell)
@@ -118,30 +121,40 @@ func (sc *scope) reach(path string) reach {
 	return derived
 }
 
-// stays says why a value stays whatever the file's draft has there, or returns "". An empty cell
-// says nothing, although the importer may put a default in its place.
-func (sc *scope) stays(path string, fd protoreflect.FieldDescriptor, isSaid bool) Why {
-	state, isMapped := sc.states[path]
-	switch {
-	case sc.held[path] != "":
-		return sc.held[path]
-	case fd.Parent().Name() == "Site" && sc.blank.Has(fd):
-		return Emptied
-	case isMapped && state == importer.Empty && (!isSaid || path == "deployment.type" || strings.HasSuffix(path, ".parties.contact") ||
-		strings.HasPrefix(path, "service.competent_body.")):
-		return Emptied
-	case isMapped && state == importer.Unread && path == "service.competent_body.name":
+// stays says why a value stays whatever the file's draft has there, or returns "".
+func (sc *scope) stays(path string) Why {
+	if sc.states[path] == importer.Unread && path == "service.competent_body.name" {
 		return Unread
 	}
-	return ""
+	return sc.held[path]
 }
 
-// isTakenBack reports whether a field that the file's draft lacks has a cell that says something in
-// its place.
+// isEmpty reports whether a field's cells are empty. The importer may put a default in their place.
+func (sc *scope) isEmpty(path string, fd protoreflect.FieldDescriptor) bool {
+	if fd.Parent().Name() == "Site" {
+		return sc.blank.Has(fd)
+	}
+	if path == summaryPath || path == purposePath { // Each is filled from the other's column too.
+		return sc.columns[mapping.Summary]+sc.columns[mapping.Purpose] == 0 && (sc.has(mapping.Summary) || sc.has(mapping.Purpose)) ||
+			sc.has(mapping.Summary) && sc.cells[mapping.Summary] == importer.Empty && path == summaryPath
+	}
+	state, isMapped := sc.states[path]
+	for column, cell := range sc.states {
+		if strings.HasPrefix(path, column+".") {
+			state, isMapped = max(state, cell), true
+		}
+	}
+	return isMapped && state == importer.Empty
+}
+
+// isTakenBack reports whether a field that the file's draft lacks has a cell that was emptied, or that
+// says something in its place.
 func (sc *scope) isTakenBack(path string, fd protoreflect.FieldDescriptor) bool {
 	switch parent := fd.Parent().Name(); {
 	case sc.onlyAdds:
 		return false
+	case sc.isEmpty(path, fd):
+		return true
 	case parent == "Site":
 		return !sc.silent.Has(fd)
 	case parent == "LegalBasis":
@@ -157,12 +170,12 @@ func (sc *scope) speaksOf(path string, item protoreflect.Value) (isMapped, isRea
 	return isMapped, isMapped && state != importer.Unread && !sc.onlyAdds
 }
 
-// isBlank reports whether the cells for the items that are like this one are empty. The importer puts the city
-// in place of an office that it can't read, so such a cell says no more.
+// isBlank reports whether the cells for the items that are like this one tell nothing. That is so for an office that the
+// importer can't read, because it puts the city in its place, and for an empty cell that may never have been filled.
 func (sc *scope) isBlank(path string, item protoreflect.Value) bool {
 	state, isMapped := sc.cellOf(path, item)
 	isOffice := partyOf(item).GetRole() == declarationv1.PartyRole_PARTY_ROLE_ACCOUNTABLE
-	return isMapped && (state == importer.Empty || isOffice && state == importer.Unread)
+	return isMapped && (state == importer.Empty && !sc.isRemembered || isOffice && state == importer.Unread)
 }
 
 func (sc *scope) cellOf(path string, item protoreflect.Value) (state importer.CellState, isMapped bool) {

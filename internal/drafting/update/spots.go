@@ -1,7 +1,6 @@
 package update
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -30,9 +29,6 @@ type list struct {
 	// isReread says that the record was imported by a release whose sites said less.
 	isReread    bool
 	isCorrected bool                     // a site differs from a row that has not changed
-	isEmptied   bool                     // a row has an empty cell where it had a value
-	emptiedAt   *importer.Place          // the first such row, if the cell is about its own site
-	emptied     []mapping.Field          // those of such cells that speak of the whole system
 	details     []importer.ChangedDetail // see noteDetails
 	isAsked     bool                     // the system is a missing row itself
 	isHeldBack  bool                     // see holdPlace
@@ -44,7 +40,6 @@ type spot struct {
 	key     string              // encoded site; empty if the row names no place
 	devices uint32
 	shared  string // a fingerprint for each of said.Shared
-	secrets string // see secretsOf
 	of      *pair
 
 	place *importer.Place     // of a row of the file
@@ -53,17 +48,8 @@ type spot struct {
 	other *spot
 	// written is the site of a row of the file before it was masked, or nil.
 	written *declarationv1.Site
-	// asWritten is a row of the file before its empty cells took the old row's values.
-	asWritten savedPlace
 	// isSpare says that it is a site of the record, and was never a row.
 	isSpare bool
-}
-
-// empty notes that a row no longer says what it said of the whole system.
-func (l *list) empty(f mapping.Field) {
-	if l.isEmptied = true; !slices.Contains(l.emptied, f) {
-		l.emptied = append(l.emptied, f)
-	}
 }
 
 func newSpot(site *declarationv1.Site, devices uint32, of *pair) *spot {
@@ -79,7 +65,7 @@ func (s *spot) saved() savedPlace {
 	if s.written != nil {
 		key = newSpot(s.written, s.devices, s.of).key
 	}
-	return savedPlace{[]byte(key), s.devices, s.shared, s.secrets}
+	return savedPlace{[]byte(key), s.devices, s.shared}
 }
 
 func unitsOf(s *declarationv1.Site) uint32 {
@@ -98,10 +84,6 @@ func (c *comparison) spotsOf(system *importer.System, p *pair) []*spot {
 		for _, text := range place.Shared {
 			out[i].shared += fingerprint(text)
 		}
-		if p != nil { // The rows that were left out are counted in another way.
-			out[i].secrets = c.secretsOf(place.Row)
-		}
-		out[i].asWritten = out[i].saved()
 	}
 	return out
 }
@@ -124,7 +106,7 @@ func (c *comparison) load(p *pair) (err error) {
 	}
 	if p.trust == remembered {
 		for _, s := range p.base.Places {
-			p.old = append(p.old, &spot{site: s.site(), key: string(s.Site), devices: s.Devices, shared: s.Shared, secrets: s.Secrets, of: p, at: -1})
+			p.old = append(p.old, &spot{site: s.site(), key: string(s.Site), devices: s.Devices, shared: s.Shared, of: p, at: -1})
 		}
 	} else if err := c.guessRows(p); err != nil {
 		return err
@@ -330,7 +312,7 @@ func joinRows(p *pair) {
 	joinBy(p.old, p.new, func(s *spot) string { return " " + s.key })
 }
 
-// differing returns the fields of a site that a row has changed. Where the row is silent it takes
+// differing returns the fields of a site that a row has changed. Where the row has no cell that can be read it takes
 // the old row's value, so that a later change of that cell is seen.
 func differing(new, old *spot) (out []protoreflect.FieldDescriptor) {
 	// The row is counted anew. Under a key that nothing counts, the record would seem to have it.
@@ -342,20 +324,16 @@ func differing(new, old *spot) (out []protoreflect.FieldDescriptor) {
 	isSure := old.of.trust != completed && !old.isSpare
 	isRemembered := old.of.trust == remembered && !old.isSpare
 	for _, fd := range fieldsOf(is) {
-		if had := was.Has(fd) || fd.Name() == "units" && old.devices != new.devices; had && isSure && new.place.Blank.Has(fd) {
-			if new.of.isEmptied, new.of.emptiedAt = true, cmp.Or(new.of.emptiedAt, new.place); fd.Name() == "kept_for" {
-				new.of.empty(mapping.Retention)
-			}
-		}
-		switch isSilent := new.place.Silent.Has(fd); {
-		case fd.Name() == "units" && isSilent && (isRemembered || isSure && new.place.Blank.Has(fd)):
+		isEmptied := isSure && new.place.Blank.Has(fd)
+		switch isSilent := new.place.Silent.Has(fd) && !isEmptied; {
+		case fd.Name() == "units" && isSilent && isRemembered:
 			new.devices = old.devices
 		case fd.Name() == "units":
 			if new.devices != old.devices && !isSilent {
 				out = append(out, fd)
 			}
 		case isSameField(is, was, fd):
-		case isSilent && (isRemembered || isSure && new.place.Blank.Has(fd)):
+		case isSilent && isRemembered:
 			copyField(is, was, fd)
 			new.key = string(encoded(new.site))
 		case fd.Name() == "label" && new.of.hasLost(labelFields...):

@@ -1,9 +1,7 @@
 package update
 
 import (
-	"iter"
 	"slices"
-	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -70,15 +68,13 @@ func (c *comparison) noteErasedCells() {
 	if scanner == nil {
 		return
 	}
-	for _, rows := range [][]Row{c.Rows, c.Doubtful} {
-		for i, row := range rows {
-			if row.Index == 0 || row.IsList || row.State == Changed && !changesInto(row, scanner) {
-				continue
-			}
-			for _, column := range c.used {
-				if scanner.Find(c.in.Table.Rows[row.Index-1].Cell(column.index)) != nil {
-					rows[i].Erased = append(rows[i].Erased, column.title)
-				}
+	for i, row := range c.Rows {
+		if row.Index == 0 || row.IsList || row.State == Changed && !changesInto(row, scanner) {
+			continue
+		}
+		for _, column := range c.used {
+			if scanner.Find(c.in.Table.Rows[row.Index-1].Cell(column.index)) != nil {
+				c.Rows[i].Erased = append(c.Rows[i].Erased, column.title)
 			}
 		}
 	}
@@ -119,22 +115,19 @@ func (l *listedRows) hasRow(a *arrival) bool {
 	return slices.ContainsFunc(a.spots, func(s *spot) bool { return l.hasPlace(s.place.Site) })
 }
 
-// firstListed returns the first of some cells by which a rule has kept rows private, after its header. Otherwise it returns "".
-func (l *listedRows) firstListed(cells iter.Seq2[string, string]) string {
+// hasCell reports whether a row has a cell by which a rule has kept rows private. The mapping's own rule for that column counts more.
+func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
 	if len(l.values) == 0 {
-		return ""
+		return false
 	}
-	for header, cell := range cells {
-		if value := mapping.ValueKey(cell); l.values.Find(stoplist.ValueSums(l.city, header, value)) != nil {
-			return strings.TrimSpace(header + ": " + value)
+	rule, hasRule := in.Mapping.RuleColumn()
+	for col, column := range in.Table.Columns {
+		isRuled := hasRule && table.Key(column.Head) == table.Key(rule)
+		if !isRuled && l.values.Find(stoplist.ValueSums(l.city, column.Head, mapping.ValueKey(row.Cell(col)))) != nil {
+			return true
 		}
 	}
-	return ""
-}
-
-// hasCell reports whether a row has such a cell. The mapping's own rule for that column counts more.
-func (l *listedRows) hasCell(in *importer.Input, row table.Row) bool {
-	return l.firstListed(in.UnruledCells(row)) != ""
+	return false
 }
 
 // doubtOf says what the list has against a new record, and of which record or table that entry is.

@@ -194,9 +194,7 @@ func (c *comparison) pairSystems() error {
 	}
 
 	for j, found := range m.found {
-		p := c.pairs[j]
-		p.candidate = found
-		p.isReused = found != nil && !p.isChosen && !isAlike(m.rowOf(found.base), m.rowOf(p.says)) && describe(found.record.Body).Name != p.says.Name
+		c.pairs[j].candidate = found
 	}
 	c.addUnpaired(o)
 	return nil
@@ -247,11 +245,11 @@ func (c *comparison) compareSystems() error {
 				}
 			}
 			c.noteKept(p)
-			if p.drafts != nil {
+			if p.drafts != nil || p.isBack {
 				c.Rows = append(c.Rows, p.row(Changed))
 			}
 			c.addGone(p)
-			if p.drafts == nil && p.gone == nil {
+			if p.drafts == nil && p.gone == nil && !p.isBack {
 				c.Differing += count(p.mayDiffer())
 				c.Unchanged += count(!p.mayDiffer())
 			}
@@ -273,21 +271,21 @@ func (c *comparison) isAsPublished(p *pair) bool {
 		}
 	}
 	return p.base.key() == p.says.key() && maps.Equal(p.base.Columns, p.says.Columns) && maps.Equal(p.base.Unread, p.says.Unread) &&
-		p.base.hasSecretsOf(p.says) && isSameBodies(p.base, p.says, neverMerged)
+		isSameBodies(p.base, p.says, neverMerged)
 }
 
 // mayDiffer reports whether a cell that the record does not follow has changed, or may have. Only
 // a card can tell a correction from a cell that has gone back to its first value.
 func (p *pair) mayDiffer() bool {
 	return p.offered != nil || p.trust != remembered && p.kept[Corrected] != nil ||
-		slices.ContainsFunc([]Why{Omitted, Withheld, Unread, Emptied, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
+		slices.ContainsFunc([]Why{Omitted, Withheld, Unread, Needed, Shared}, func(why Why) bool { return p.kept[why] != nil })
 }
 
 // addGone adds a missing row for each assessment whose cell was emptied.
 func (c *comparison) addGone(p *pair) {
 	for _, r := range p.gone {
 		c.Rows = append(c.Rows, Row{Key: r.Key(), State: Missing, Line: p.system.Line, Sheet: p.system.Sheet,
-			Name: p.name(), Subject: r.Statement.Subject})
+			Name: p.name(), Subject: r.Statement.Subject, Follows: true})
 	}
 }
 
@@ -317,10 +315,12 @@ func (c *comparison) findLeftOutSystems() error {
 	}
 	all, err := c.leftOut()
 	var says []*said
+	var lines []importer.Line
 	for _, s := range all {
 		if !isUsed[line{s.Sheet, s.Line}] {
 			s.Row = 0 // It counts the hidden rows too.
 			says = append(says, c.saidBy(s, c.in.Mapping))
+			lines = append(lines, importer.Line{Sheet: s.Sheet, Number: s.Line})
 		}
 	}
 	m := newMatching(says)
@@ -328,8 +328,9 @@ func (c *comparison) findLeftOutSystems() error {
 	m.round(lacking, func(p *pairing.Pairing) { p.ByID(nil) })
 	m.byContent(lacking)
 	for _, p := range c.pairs {
-		if p.system == nil && slices.Contains(m.found, p.candidate) {
+		if at := slices.Index(m.found, p.candidate); p.system == nil && at >= 0 {
 			p.why = Unseen
+			c.isUnseenRow[lines[at]] = true
 		}
 	}
 	return err

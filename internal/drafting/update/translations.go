@@ -36,9 +36,8 @@ func localizedText(v protoreflect.Value) *declarationv1.LocalizedText {
 	return text
 }
 
-// keepEmptiedTranslations notes a translation that the record has from a cell which is empty now. It
-// stays like any other value whose cell was emptied, and so it stays in the next base.
-func (m *merger) keepEmptiedTranslations(path string, fd protoreflect.FieldDescriptor, s sides) {
+// dropEmptiedTranslations takes away a translation that the record has from a cell which is empty now.
+func (m *merger) dropEmptiedTranslations(path string, fd protoreflect.FieldDescriptor, s sides) {
 	if !s.file.Has(fd) || !s.next.Has(fd) {
 		return
 	}
@@ -49,10 +48,9 @@ func (m *merger) keepEmptiedTranslations(path string, fd protoreflect.FieldDescr
 		if !slices.ContainsFunc(mapping.Translatable(), isEmptied) || textIn(file, tag) != nil || textIn(ours, tag) == nil || !proto.Equal(blind(textIn(ours, tag)), was) {
 			continue
 		}
-		m.keep(Emptied, path)
-		if next := localizedText(s.next.Get(fd)); textIn(next, tag) == nil {
-			next.Texts = append(next.Texts, proto.CloneOf(was))
-		}
+		ours.Texts = slices.DeleteFunc(ours.Texts, func(text *declarationv1.Text) bool { return text.GetLang() == tag })
+		m.change(path)
+		m.empty(path + tag)
 	}
 }
 

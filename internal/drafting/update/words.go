@@ -67,16 +67,28 @@ func recordIn(b *declarationv1.Body) protoreflect.Message {
 	return record
 }
 
-// filledIn says for the blinded head of each column in use whether a row fills it.
+// filledIn says for the blinded head of each column in use whether a row fills it. It lacks those that can't be read.
 func (c *comparison) filledIn(s *importer.System) map[string]bool {
 	out, detailed := map[string]bool{}, map[string]bool{}
 	for _, summed := range declaration.Words(s.Drafts[0].Body, declaration.DetailsMeaning) {
 		detailed[blindCell(summed).Head] = true
 	}
 	for _, column := range c.used {
+		if c.isUnreadable(column.index, s.Row*count(!c.isPlaces)) {
+			continue
+		}
 		out[column.head] = c.isPlaces && s.Cells[column.to] != importer.Empty || detailed[column.head] || cell.Said(c.cellOf(s, column))
 	}
 	return out
+}
+
+// isUnreadable reports whether a cell reads as empty only because its column is hidden, or because it has an error
+// value. row counts from 1, and 0 stands for any.
+func (c *comparison) isUnreadable(col, row int) bool {
+	t := c.in.Table
+	return t.Columns[col].Hidden && !c.in.Mapping.Hidden || slices.ContainsFunc(t.Errors, func(e table.CellError) bool {
+		return e.Column == col && (row == 0 || e.Line == t.Rows[row-1].Line && e.Sheet == t.Rows[row-1].Sheet)
+	})
 }
 
 // usedColumn is a column that is published, with its blinded head.
@@ -198,10 +210,16 @@ func (m *merger) words(base, file, ours *declarationv1.Body, mayAdd func(declara
 		if _, path := fieldOf(ours, c); c.Value != "" && m.isSuperseded(c, path, slices.Contains(was, c), recoded) {
 			out[i].Value = ""
 			m.change(path)
+			if !m.filled[c.Head] {
+				m.empty(c.Head)
+			}
 		}
 	}
 	ours.Words = piecesOf(out)
-	return append(next, slices.DeleteFunc(was, func(c declaration.Cell) bool { return m.filled[c.Head] && !m.onlyAdds })...)
+	return append(next, slices.DeleteFunc(was, func(c declaration.Cell) bool {
+		_, isThere := m.filled[c.Head]
+		return isThere && !m.onlyAdds
+	})...)
 }
 
 var digits = lazy.Regexp(`[0-9]+`)
@@ -218,20 +236,18 @@ func followNumbers(periods []*declarationv1.Retention, was, is string) (follows,
 	return false, !slices.Equal(old, now)
 }
 
-// isSuperseded reports whether a published cell, of which the file has no words, gives way to codes
+// isSuperseded reports whether a published cell, of which the file has no words, was emptied or gives way to codes
 // that say all. Otherwise it notes why the cell stays.
 func (m *merger) isSuperseded(c declaration.Cell, path string, wasSaid bool, recoded []string) bool {
 	isFilled, isThere := m.filled[c.Head]
 	switch {
-	case isFilled && (m.omitted.paths[path] || m.omitted.heads[c.Head]):
+	case isThere && (m.omitted.paths[path] || m.omitted.heads[c.Head]):
 		m.keep(Omitted, path)
-	case isFilled && wasSaid && !m.onlyAdds, m.cells[mapping.Field(c.Meaning)] == importer.Filled && slices.Contains(recoded, path):
+	case isThere && wasSaid && !m.onlyAdds, m.cells[mapping.Field(c.Meaning)] == importer.Filled && slices.Contains(recoded, path):
 		return true
 	case isFilled:
 		m.keep(Corrected, path)
-	case isThere && !wasSaid: // Somebody has kept it when its cell was emptied.
-	case isThere:
-		m.keep(Emptied, path)
+	case isThere: // Somebody has kept it when its cell was emptied, or a row stays that may say it.
 	default:
 		m.keep(Dropped, path)
 	}

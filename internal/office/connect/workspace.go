@@ -28,7 +28,7 @@ func FindWorkspace(file, dir string) (shorthand.Workspace, error) {
 	}
 
 	ws, err := shorthand.ParseWorkspace(b)
-	ws.ReadGeoPackage, ws.NoteWorkbook = geopackage.Read, office.Folder(filepath.Dir(file)).NoteFile
+	ws.ReadGeoPackage = geopackage.Read
 	return ws, err
 }
 

@@ -46,7 +46,6 @@ func (s *Sheet) follow(c *update.Card) error {
 	how := readingOf(in.Mapping)
 	m.Encoding, m.Sheet, m.Header, m.Hidden, m.Turned = how.Encoding, how.Sheet, how.Header, how.Hidden, how.Turned
 	isNew := s.newColumnsOf(in.Table, m, decided, decisions.Unseen)
-	s.addTakenBack(isNew, m)
 	m.Inherit(withoutProvable(decided.Unsealed(in.Table)))
 	s.fit(in.Table, m, isNew)
 
@@ -95,16 +94,6 @@ func (s *Sheet) newColumnsOf(t *table.Table, given, decided *mapping.Mapping, un
 		isNew[table.Key(c.Head)] = (decided.ColumnLike(c.Head) == nil || isUnseen) && !isSaid
 	}
 	return isNew
-}
-
-// addTakenBack adds the columns that the folder has taken back, unless a mapping with the card's version decides them.
-func (s *Sheet) addTakenBack(isNew map[string]bool, given *mapping.Mapping) {
-	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
-	s.takenBack, _ = s.card.TakenBackIn(memory)
-	for _, header := range s.takenBack {
-		said := given.ColumnLike(header)
-		isNew[table.Key(header)] = !s.replaces || said == nil || said.Undecided
-	}
 }
 
 // twinNumber ends the header of a column that has the same one as an earlier column.
@@ -206,15 +195,23 @@ func (s *Sheet) checkScript() error {
 	if !s.card.IsVouched && !s.replaces {
 		return ErrUnvouched
 	}
-	open := slices.DeleteFunc(slices.Clone(s.newColumns), func(header string) bool {
+	// Only where two columns share a header does a published one count as new.
+	decided := s.card.Sealed()
+	open := slices.DeleteFunc(s.undecidedNewColumns(), func(header string) bool {
+		return !decided.ColumnLike(header).IsUsed() || slices.Contains(s.card.Unseen, header)
+	})
+	if len(open) > 0 {
+		return &NewColumnsError{open}
+	}
+	return nil
+}
+
+// undecidedNewColumns returns the headers of the filled columns that the card lacks, and that nobody has decided since.
+func (s *Sheet) undecidedNewColumns() []string {
+	return slices.DeleteFunc(slices.Clone(s.newColumns), func(header string) bool {
 		c := s.In.Mapping.Column(header)
 		return c == nil || !c.Undecided
 	})
-	if len(open) > 0 {
-		isOther := func(header string) bool { return !slices.Contains(s.takenBack, header) }
-		return &NewColumnsError{open, !slices.ContainsFunc(open, isOther)}
-	}
-	return nil
 }
 
 // CardVersion returns the version with which a mapping replaces the sheet's card, or 0.
@@ -244,7 +241,7 @@ func (s *Sheet) decisions(as string) update.Decisions {
 		}
 	}
 	for col, c := range t.Columns {
-		if m.ColumnLike(c.Head) == nil && t.IsFilled(col) { // The card must know it, should its cells slip into another.
+		if m.ColumnLike(c.Head) == nil && t.IsFilled(col) { // It is then no news in the next file.
 			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true})
 			d.Unseen = append(d.Unseen, c.Head)
 		}
@@ -273,14 +270,13 @@ func (s *Sheet) decisions(as string) update.Decisions {
 
 	sealed := m.Sealed()
 	if s.card != nil {
-		d.Sheets = s.card.Suggested().Sheets
+		d.Sheets, d.OtherSheets = s.card.Suggested().Sheets, s.card.Suggested().OtherSheets
 		sealed.Carry(s.card.Sealed(), t)
 		sealed.Columns = slices.DeleteFunc(sealed.Columns, func(c mapping.Column) bool { return isLostTwin(t, c) }) // She has decided about the one that is left.
 		d.Unseen = append(d.Unseen, slices.DeleteFunc(slices.Clone(s.card.Unseen), func(header string) bool { return t.Column(header) >= 0 })...)
 	}
 	d.NoteSheets(t)
 	d.WithYes = s.In.ColumnsWithYes(s.Options.Language)
-	d.IsWorkbook, d.HasPrivateTitle = t.CanHide(), s.In.HasPrivateTitle()
 	if s.In.IsRegister() {
 		d.Register = s.In.Format
 	}

@@ -19,7 +19,7 @@ var ErrWhichSheet = errors.New("choose the sheet again")
 func (s *Sheet) keepToChosenSheets(in *importer.Input, c *update.Card) (*importer.Input, error) {
 	decided := c.Suggested().Sealed()
 	used := in.Table.UsedSheets()
-	names := slices.DeleteFunc(slices.Clone(used), c.LeavesOutSheet)
+	names := slices.DeleteFunc(slices.Clone(used), c.Suggested().LeavesOutSheet)
 	switch {
 	case in.Mapping.Sheet != "":
 		return in, nil

@@ -18,9 +18,6 @@ func (d *Drafts) Commit() error {
 		return nil
 	}
 
-	if err := d.NoteDrafted(); err != nil {
-		return err
-	}
 	if d.Memory != nil {
 		if err := s.folder.Write(update.MemoryFile, d.Memory); err != nil {
 			return err
@@ -45,13 +42,4 @@ func (d *Drafts) savePrivate() error {
 	}
 	d.Private = nil // A second call must not write new rows to a second file.
 	return nil
-}
-
-// NoteFile has the folder remember the rows that the file hides, and the unsigned drafts whose rows it has
-// otherwise, although nothing is decided yet. A CSV file of the same sheet would show hidden rows like any other.
-func (s *Sheet) NoteFile() error {
-	if s.In == nil || s.IsTrial || s.LacksWorkspace {
-		return nil
-	}
-	return s.folder.NoteFile(s.In.WithOpenSheet(s.format, s.data, s.Options), s.Options)
 }

@@ -13,14 +13,16 @@ import (
 
 // This file takes what the officer decides about rows and columns.
 
-// AnswerRows puts a person's answer into a mapping of the sheet. Her yes to publishing covers the rows that
+// AnswerRows puts a person's answer into a mapping of the sheet. Her plain yes to publishing covers the rows that
 // she has seen, and no later ones, unless a column says of each row whether it is public.
 func (s *Sheet) AnswerRows(m *mapping.Mapping, q mapping.RowQuestion, a mapping.RowAnswer) {
-	isNewYes := a.All && !m.RowAnswers[q].All
+	isNewYes := a.All && (!m.RowAnswers[q].All || m.RowAnswers[q].IsFile)
 	m.AnswerRows(q, a)
 
 	column := m.AnsweringColumn(q)
 	switch {
+	case a.IsFile:
+		m.AsksPublic = false
 	case !isNewYes:
 	case q == mapping.Public:
 		saysYes := column != nil && (column.Forbids() || slices.Contains(slices.Collect(maps.Values(column.Values)), mapping.Keep))
@@ -31,15 +33,6 @@ func (s *Sheet) AnswerRows(m *mapping.Mapping, q mapping.RowQuestion, a mapping.
 			m.Own, s.OwnersSaid = owners, true
 		}
 	}
-}
-
-// allowsNew reports whether a new row of an update needs no yes of its own.
-func (s *Sheet) allowsNew() bool {
-	m := s.In.Mapping
-	if s.HasPerson { // She answers for all rows of a new table at once.
-		return !s.HasCard() && !s.mayAdopt
-	}
-	return !m.AsksPublic || m.Restricts(mapping.Public) // The drafts of a guess carry the question to the signature.
 }
 
 // IsDecided reports whether somebody has said which of the sheet's rows may be public.

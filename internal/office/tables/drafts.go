@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -14,7 +13,7 @@ import (
 type Choices struct {
 	update.Choices
 	// CompletesNewRows says that the new rows go into a draft which she completes before signing. The
-	// rules then set none of them apart.
+	// rules then set none of them apart, and they are reviewed when that draft is signed.
 	CompletesNewRows bool
 }
 
@@ -34,6 +33,7 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 	s := p.sheet
 	out := &update.Outcome{New: p.whole, Files: p.Report.Files}
 	var err error
+	c.ReviewsLater = c.CompletesNewRows || !p.IsCompared
 	if !p.isWhole {
 		if out, err = p.Result.Drafts(c.Choices); err != nil {
 			return nil, err
@@ -51,13 +51,6 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 		return d, nil
 	}
 
-	out.Run.Guessed = s.guessedColumns()
-	if !p.IsAdoption {
-		out.Run.Written = s.writtenColumns()
-	}
-	if s.In.IsNamedRegister() { // Only a table with the same columns counts against its format.
-		out.Run.Guessed = nil
-	}
 	if !p.IsCompared && s.given != nil {
 		out.Run.Base = s.given.Version
 	}
@@ -94,22 +87,6 @@ func (p *Plan) refusedColumns(keep map[string]bool) ([]string, error) {
 		}
 		return isEdited || !isRefused
 	}), err
-}
-
-// ErrUnadopted means that a script has brought a table whose records have no card, and differ from its rows.
-var ErrUnadopted = errors.New("the table's records were published without a card, and some differ from their rows")
-
-// CheckAdoption returns an ErrUnadopted if some choices leave such a difference open, and no person sees it.
-func (p *Plan) CheckAdoption(c update.Choices) error {
-	// No later run lists the records without a row, so it would take a renamed row for a new one.
-	hasUnpaired := slices.ContainsFunc(p.Notes, func(n update.Note) bool { return n.Why == update.Untold })
-	differs := func(row update.Row) bool {
-		return p.IsAdoption && (row.State == update.Changed || row.Doubt == update.Unsettled) || hasUnpaired && row.Doubt == update.MayBeRenamed
-	}
-	if !p.sheet.HasPerson && slices.ContainsFunc(p.Undecided(c), differs) {
-		return ErrUnadopted
-	}
-	return nil
 }
 
 // Unanswered returns those of some questions about technologies that the mapping leaves open.

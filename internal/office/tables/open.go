@@ -55,18 +55,11 @@ func (e *VersionError) Error() string {
 	return fmt.Sprintf("the mapping differs from what the town has decided for the table %q, in %s", e.Table, strings.Join(all, ", "))
 }
 
-// NewColumnsError means that a script's file has filled columns about which the table's card decides nothing.
-type NewColumnsError struct {
-	Heads []string
-	// AreTakenBack says that the card does decide, but an import in this folder has chosen otherwise since.
-	AreTakenBack bool
-}
+// NewColumnsError means that a script's file has gained or lost a column with the header of a published one.
+type NewColumnsError struct{ Heads []string }
 
 func (e *NewColumnsError) Error() string {
-	if e.AreTakenBack {
-		return fmt.Sprintf("an import in this folder has kept more private than the town has decided, in these columns: %q", e.Heads)
-	}
-	return fmt.Sprintf("nobody has decided about these columns of the table, which may mark rows as private: %q", e.Heads)
+	return fmt.Sprintf("several columns have, or had, one of these headers, so nothing tells which of them is the published one: %q", e.Heads)
 }
 
 // identity is what a sheet knows of which table it is.
@@ -89,8 +82,6 @@ type identity struct {
 	// newColumns and lostColumns have the headers of the filled columns that the card lacks, and of the
 	// used ones that the file lacks.
 	newColumns, lostColumns []string
-	// takenBack has those of the columns that the folder has taken back.
-	takenBack []string
 }
 
 // Recognise finds the sheet's table among the city's, and reads the file by that table's card. It links the
@@ -247,8 +238,7 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 		if shared == 0 && hasColumns {
 			shared = min(1, town.SharedWith(c, cells.Elsewhere(in.Table)))
 		}
-		isOtherSheet := c.IsWorkbook && !in.Table.CanHide() && c.LeftAside(cells) // A CSV file has only the sheet that was open.
-		if shared > 0 || hasColumns && (town.Withholds(c) || isOtherSheet) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
+		if shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

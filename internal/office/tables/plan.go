@@ -68,6 +68,7 @@ type Plan struct {
 	IsCompared bool
 	Warnings   []Warning
 	// Sites are the places of a sheet that IsSites. Such a plan gives no drafts.
+	// Its Report has their margins.
 	Sites []*declarationv1.Site
 
 	sheet   *Sheet
@@ -160,20 +161,20 @@ func (p *Plan) read(city City, opt importer.Options) error {
 		return err
 	}
 	log := city.log()
-	log.Private, log.Same, log.HasPerson, log.AllowsNew = private, s.same(), s.HasPerson, true
-	log.IsMappingChosen = s.isGivenByName || len(s.Edits) > 0
+	log.Private, log.Same, log.AllowsErased = private, s.same(), s.AllowsErased
 	if log.Stops == nil {
 		log.Stops = stopListOf(s, city)
 	}
 	if p.IsCompared {
-		log.Card, log.AllowsNew = s.card, s.allowsNew()
+		log.Card = s.card
 		log.Adopts = s.mayAdopt || s.HasCard() && !s.card.IsVouched // A backup's card lacks the records that came after it.
 	}
 
 	if p.Result, err = update.Compare(s.In, opt, log, memory); err != nil {
 		return err
 	}
-	s.In.IsTicked, s.In.IsAdopted = p.IsTicking(), p.IsAdoption && !s.HasCard()
+	s.In.IsAdopted = p.IsAdoption && !s.HasCard()
+	s.In.IsTicked = p.IsCompared && s.asksEachRow()
 	return nil
 }
 
@@ -188,4 +189,12 @@ func stopListOf(s *Sheet, city City) *stoplist.List {
 	}
 	list, _ := s.folder.StopList(id).Read() // Signing reports damage.
 	return list
+}
+
+// asksEachRow reports whether the review of an update takes the place of the questions about all rows.
+func (s *Sheet) asksEachRow() bool {
+	if s.HasPerson { // She answers for all rows of a new table at once.
+		return s.HasCard() || s.mayAdopt
+	}
+	return s.In.Mapping.AsksPublic && !s.In.Mapping.Restricts(mapping.Public)
 }

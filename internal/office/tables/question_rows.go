@@ -22,6 +22,8 @@ const (
 	yes  = "yes"
 	no   = "no"
 	Some = "some"
+	// WholeFile answers only whether the rows may be public. It stands for "public: file".
+	WholeFile = "file"
 )
 
 // Rule says how the answer about rows can depend on a column.
@@ -72,7 +74,7 @@ func (a *asker) askAboutRows() {
 func (a *asker) rowQuestion(about mapping.RowQuestion) *Question {
 	l, id := a.l, RowsPrefix+string(about)
 	answer, isAnswered := a.m.RowAnswers[about]
-	all := Choice{Value: yes, Label: l.Say("desk.option.yes"), Chosen: answer.All}
+	all := Choice{Value: yes, Label: l.Say("desk.option.yes"), Chosen: answer.All && !answer.IsFile}
 	if c := a.m.AnsweringColumn(about); c != nil {
 		all.Label, all.Chosen = l.Say("rows.as_column", "column", a.quote(c.Head)), !a.m.Restricts(about)
 	}
@@ -90,8 +92,13 @@ func (a *asker) rowQuestion(about mapping.RowQuestion) *Question {
 	if q.Rule != nil {
 		q.Choices = append(q.Choices, Choice{Value: Some, Label: l.Say("rows.depends"), Chosen: q.Rule.Values != nil})
 	}
+	if _, hasRule := a.m.RuleColumn(); about == mapping.Public && !a.IsSites && (!hasRule || a.m.Restricts(about)) {
+		q.Choices = append(q.Choices, Choice{Value: WholeFile, Label: l.Say("rows.public.file"), Chosen: answer.IsFile})
+	}
 	q.take = one(func(e *edit, value string) {
 		switch {
+		case value == WholeFile && about == mapping.Public:
+			a.AnswerRows(e.m, about, mapping.RowAnswer{All: true, IsFile: true})
 		case value == yes && a.m.AnsweringColumn(about) != nil && !answer.All && about != mapping.Public:
 			delete(e.m.RowAnswers, about)
 		case value == yes || value == no:

@@ -28,8 +28,8 @@ type Sheet struct {
 	GuessesPlaces bool
 	// IsAnswered says that an answer has changed the mapping.
 	IsAnswered bool
-	// noted is what NotePrivateSites has written for the present answers, or nil.
-	noted *memoryChange
+	// AllowsErased says that a row need not wait for its erased words.
+	AllowsErased bool
 	// publishedTexts has the places of SuggestAsPublished, as table.Key spells them.
 	publishedTexts string
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.

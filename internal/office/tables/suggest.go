@@ -40,12 +40,6 @@ func (s *Sheet) beginTable(rows mapping.Rows) error {
 		err = s.Read(m)
 	}
 	s.isKindGuessed = false
-
-	// A script stops at a question before any row is paired, and the mapping that it leaves will count as chosen.
-	if err == nil && !s.HasPerson && s.HasColumns() && len(s.In.Questions) > 0 && !s.In.IsRegister() {
-		guessed := s.guessedColumns()
-		s.leaveOut(slices.DeleteFunc(s.town().NeverImported(s.In.Table, s.In.Mapping), func(header string) bool { return !slices.Contains(guessed, header) }))
-	}
 	return err
 }
 
@@ -77,20 +71,6 @@ func (s *Sheet) guessedColumns() []string {
 func (s *Sheet) unvouchedColumns() (headers []string) {
 	for _, c := range s.In.Mapping.Columns {
 		if _, isEdited := s.Edits[c.Head]; c.To.IsPublished() && c.To != mapping.Name && c.To != mapping.Text && !isEdited && !c.Sure {
-			headers = append(headers, c.Head)
-		}
-	}
-	return headers
-}
-
-// writtenColumns returns the headers of the columns that a command's mapping publishes in a new table which it does not name.
-func (s *Sheet) writtenColumns() (headers []string) {
-	isWritten := s.given != nil || s.In.IsRegister() && s.isForCommand
-	if s.card != nil || !isWritten || s.given != nil && s.given.Table != "" {
-		return nil
-	}
-	for _, c := range s.In.Mapping.Columns {
-		if _, isEdited := s.Edits[c.Head]; c.To.IsPublished() && !isEdited {
 			headers = append(headers, c.Head)
 		}
 	}
@@ -133,12 +113,6 @@ func (s *Sheet) privateHeads() privateHeads {
 			}
 		}
 	}
-
-	memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
-	keptBack, _ := update.KeptBackOf(memory, s.In.Table)
-	for _, header := range keptBack {
-		private[table.Key(header)] = true
-	}
 	return private
 }
 
@@ -158,13 +132,9 @@ func (s *Sheet) suggestPrivate() {
 		return
 	}
 	private, earlier := s.privateHeads(), s.earlierMappings()
-	var neverImported []string
-	if s.town != nil && !s.mayAdopt && !s.hasNamesakes && !s.In.IsRegister() { // The file may have only this year's additions.
-		neverImported = s.town().NeverImported(s.In.Table, s.In.Mapping)
-	}
 	s.leaveOut(slices.DeleteFunc(guessed, func(header string) bool {
 		mayKeep := func(m *mapping.Mapping) bool { return m.MayKeepPrivate(header, s.In.Mapping) }
-		return !private.has(header) && !slices.Contains(neverImported, header) && !slices.ContainsFunc(earlier, mayKeep)
+		return !private.has(header) && !slices.ContainsFunc(earlier, mayKeep)
 	}))
 }
 
@@ -205,11 +175,6 @@ func (s *Sheet) suggestAsSameFormat() {
 		s.In.Mapping.AsksPublic = true
 	}
 
-	if s.town != nil && !s.mayAdopt && !s.hasNamesakes {
-		preset := s.presetColumns()
-		isOther := func(header string) bool { return !slices.Contains(preset, header) }
-		private = append(private, slices.DeleteFunc(s.town().NeverImported(s.In.Table, s.In.Mapping), isOther)...)
-	}
 	s.leaveOut(slices.Compact(slices.Sorted(slices.Values(private))))
 }
 

@@ -1,66 +1,70 @@
 package tables
 
 import (
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
+	"slices"
+	"strings"
+
 	"github.com/cityproof/cityproof/internal/drafting/update"
-	"github.com/cityproof/cityproof/internal/register/canonical"
-	"github.com/cityproof/cityproof/internal/register/sensitive"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file has what the terminal and the desk show of a row that waits for her tick.
-
-// Head is a column of the table.
-type Head struct {
-	Name     string
-	IsPublic bool
-}
-
-// Heads lists the table's columns in its order.
-func (s *Sheet) Heads() (all []Head) {
-	for _, c := range s.In.Columns() {
-		all = append(all, Head{c.Head, c.Field.IsPublished()})
-	}
-	return all
-}
-
-// CellsOf returns a row's cells in the order of Heads, without the passwords of links. It returns nil
-// for a list of places as a whole.
-func (s *Sheet) CellsOf(row update.Row) []string {
-	if row.Index == 0 || s.In.Mapping.Rows == mapping.Places && !row.IsPlace {
-		return nil
-	}
-	cells := make([]string, len(s.In.Table.Columns))
-	for col, text := range s.In.Table.Rows[row.Index-1].All() {
-		cells[col] = sensitive.Mask(text)
-	}
-	return cells
-}
+// This file has the words in which the terminal and the desk show a review.
 
 // SayDoubts says what speaks against publishing a row. It returns nil if nothing does.
 func SayDoubts(l *words.Language, row update.Row) (all []words.Phrase) {
-	const longest = 200
 	switch {
+	case row.Doubt == update.HeldBefore && row.KeptOutOn != "" && row.WasHidden:
+		all = append(all, l.Say("update.doubt.hidden", "date", l.Date(row.KeptOutOn)))
+	case row.Doubt == update.HeldBefore && row.KeptOutOn != "":
+		all = append(all, l.Say("update.doubt.held.on", "date", l.Date(row.KeptOutOn)))
 	case row.Doubt == update.MayBePrivate && row.IsList && row.State == update.Changed:
 		all = append(all, l.Say("update.doubt.list"))
-	case row.Doubt == update.Unticked && row.State == update.Changed:
-		all = append(all, l.Say("update.doubt.reused"))
+	case row.Doubt == update.MayBeWithheld && row.Like == "":
+		all = append(all, l.Say("update.doubt.drafted"))
+	case row.Doubt == update.Conflict && row.State == update.Missing:
+		all = append(all, l.Say("update.doubt.conflict.missing"))
 	case row.Doubt == update.Namesake || row.Doubt == update.MayBeWithheld:
 		all = append(all, l.Say("update.doubt."+string(row.Doubt), "number", row.Like))
-	case row.Doubt != "" && row.Doubt != update.Unticked && row.Doubt != update.Adopted:
+	case slices.Contains([]update.Doubt{update.HeldBefore, update.MayBePrivate, update.Conflict}, row.Doubt):
 		all = append(all, l.Say("update.doubt."+string(row.Doubt)))
 	}
-	all = append(all, SayErased(l, row)...)
-	for _, c := range row.Rare {
+	return append(all, SayErased(l, row)...)
+}
+
+// SayWaiting is like SayDoubts for a row of a review, and also names each cell that marks it.
+func SayWaiting(l *words.Language, row update.ReviewedRow) []words.Phrase {
+	all := SayDoubts(l, row.Row)
+	for _, c := range row.Margin {
 		column := l.Quote(words.Own(c.Column, ""))
-		if c.Value == "" {
-			all = append(all, l.Say("update.rare.empty", "column", column))
-			continue
+		switch {
+		case !c.IsRare:
+		case c.Kind != "":
+			all = append(all, l.Say("update.mark."+string(c.Kind)))
+		case c.Value == "":
+			all = append(all, l.Say("update.mark.empty", "column", column))
+		default:
+			all = append(all, l.Say("update.mark.cell", "column", column))
 		}
-		value := l.Quote(words.Own(canonical.Clip(sensitive.Mask(c.Value), longest), ""))
-		all = append(all, l.Say("update.rare", "column", column, "value", value))
 	}
 	return all
+}
+
+// SayMargin returns the label and the value of a margin's cell.
+func SayMargin(l *words.Language, c draft.MarginCell) (label, value words.Phrase) {
+	switch {
+	case c.Kind == draft.Comment:
+		return l.Say("update.margin.comment"), l.Say("format.yes")
+	case c.Kind == draft.Look:
+		return l.Say("update.margin.look"), words.Plain(strings.Replace(c.Value, table.Struck, l.Text("update.margin.struck"), 1))
+	case c.Kind == draft.Dropped:
+		return words.Own(c.Column, ""), words.Plain(declaration.Omitted)
+	case c.Value == "":
+		return words.Own(c.Column, ""), l.Say("rows.empty")
+	}
+	return words.Own(c.Column, ""), words.Own(c.Value, "")
 }
 
 // SayErased names the cells in which a row has erased words, and says what to do about them.

@@ -37,8 +37,8 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	for _, header := range p.sheet.madePrivate() {
 		all = append(all, Warning{Kind: "made_private", Name: header})
 	}
-	for _, header := range p.TakenBack() {
-		all = append(all, Warning{Kind: "taken_back", Name: header})
+	for _, header := range p.sheet.undecidedNewColumns() {
+		all = append(all, Warning{Kind: "new_column", Name: header})
 	}
 	if p.IsAdoption {
 		all = append(all, Warning{Kind: "adoption"})
@@ -51,11 +51,9 @@ func (p *Plan) warnings(opt importer.Options) (all []Warning) {
 	}
 	if !p.IsCompared { // An update lists such a row instead.
 		for _, row := range p.Doubtful {
-			kind := "left_out"
-			if row.Doubt == update.Shifted {
-				kind = "shifted"
+			if row.Doubt != update.Marked { // It is in the drafts, and waits when they are reviewed.
+				all = append(all, Warning{Kind: "left_out", Name: row.Name})
 			}
-			all = append(all, Warning{Kind: kind, Name: row.Name})
 		}
 	}
 	return all

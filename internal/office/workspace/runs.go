@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/cityproof/cityproof/internal/drafting/importer"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ground/userfile"
@@ -16,10 +14,13 @@ import (
 // ExtRun ends the name of the file that has an update.Run. It lies beside the drafts of that run.
 const ExtRun = ".card"
 
+// ExtReview ends the name of the file into which a script writes its review.
+const ExtReview = ".review.txt"
+
 // RunFile returns the name of a run's file.
 func RunFile(id string) string { return "table-" + id + ExtRun }
 
-// WriteRun saves a run beside its drafts. Only its owner may read it: a short cell can be guessed from its fingerprint.
+// WriteRun saves a run beside its drafts. Only its owner may read it, because it has the margins of their rows.
 func (f Folder) WriteRun(r *update.Run) error {
 	if err := durable.WriteFile(f.Path(RunFile(r.ID)), r.Format(), 0o600); err != nil {
 		return WriteError{err}
@@ -47,39 +48,6 @@ func (f Folder) TableMemory() ([]byte, error) {
 		return nil, nil
 	}
 	return data, err
-}
-
-// ChangeTableMemory replaces the content of that file by what change makes of it, unless that is nil.
-func (f Folder) ChangeTableMemory(change func([]byte) ([]byte, error)) error {
-	memory, err := f.TableMemory()
-	if err == nil {
-		memory, err = change(memory)
-	}
-	if err != nil || memory == nil {
-		return err
-	}
-	return f.Write(update.MemoryFile, memory)
-}
-
-// NoteFile changes that memory as update.WithFile does.
-func (f Folder) NoteFile(in *importer.Input, opt importer.Options) error {
-	if in.Table == nil || len(in.Mapping.Columns) == 0 {
-		return nil
-	}
-	return f.ChangeTableMemory(func(memory []byte) ([]byte, error) { return update.WithFile(memory, in, opt) })
-}
-
-// Mapping returns the mapping in one of the folder's files, or nil if that can't be read.
-func (f Folder) Mapping(file string) *mapping.Mapping {
-	text, err := f.ReadFile(file)
-	if err != nil {
-		return nil
-	}
-	m, err := mapping.Parse(file, text)
-	if err != nil {
-		return nil
-	}
-	return m
 }
 
 // Tables returns what the folder's copies of a city's cards say.

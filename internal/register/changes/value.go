@@ -141,6 +141,9 @@ func fieldValue(m protoreflect.Message, fd protoreflect.FieldDescriptor) Value {
 	return valueOf(fd, m.Get(fd))
 }
 
+// CodeOf returns the value of a field, or of an item of a list, for a caller that words texts itself and uncut.
+func CodeOf(fd protoreflect.FieldDescriptor, v protoreflect.Value) Value { return valueOf(fd, v) }
+
 // valueOf converts the value of a field, or an item of a list.
 func valueOf(fd protoreflect.FieldDescriptor, v protoreflect.Value) Value {
 	switch x := v.Interface().(type) {

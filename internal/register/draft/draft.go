@@ -2,7 +2,6 @@ package draft
 
 import (
 	"crypto/sha256"
-	"iter"
 	"strings"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -50,21 +49,13 @@ type Draft struct {
 	// and what of those was not used. No form of a draft keeps it.
 	Account []string
 
-	// Columns has those that its file of places publishes. No form of a draft keeps them.
-	Columns []Column
-	// HasFileOfPlaces says that its sites were read from a table, and IsFromWorkbook that such a file can hide rows. No
-	// form of a draft keeps them.
-	HasFileOfPlaces, IsFromWorkbook bool
+	// HasFileOfPlaces says that its sites were read from a table, and HasWorkingFile that nobody has said that all of
+	// such a table may be public. No form of a draft keeps them.
+	HasFileOfPlaces, HasWorkingFile bool
+	// Margins are those of that table's rows. No form of a draft keeps them.
+	Margins []Margin
 	// FilesOfPlaces has the SHA-256 of each such table. No form of a draft keeps them.
 	FilesOfPlaces [][sha256.Size]byte
-	// Unused has such a table's unused columns that are filled or that its mapping lists, and LacksMapping says that no
-	// mapping lies beside it. No form of a draft keeps them.
-	Unused       []Column
-	LacksMapping bool
-	// PrivateSites are those of that table's hidden and private rows. No form of a draft keeps them.
-	PrivateSites []*declarationv1.Site
-	// Cells has, for each such table, the headers and cells of the rows that give places. No form of a draft keeps them.
-	Cells []iter.Seq2[string, string]
 
 	// Subject is set by Number.
 	Subject declaration.Subject
@@ -73,13 +64,37 @@ type Draft struct {
 	named map[string]naming
 }
 
-// Column is one of a table. If it is published, Sample has its first different cells that have letters.
-type Column struct {
-	Head, Meaning string
-	Sample        []string
-	// IsGuessed says that no mapping lists it.
-	IsGuessed bool
+// Margin is all of a table's row that is not published. A person reads it beside the row before she signs.
+type Margin struct {
+	// Of stands for the record or the place that the row has given.
+	Of    string       `json:"of"`
+	Line  int          `json:"line"`
+	Sheet string       `json:"sheet,omitempty"`
+	Cells []MarginCell `json:"cells,omitempty"`
+	// IsInList says that the record of a place's whole list has a text which only marked rows have.
+	IsInList bool `json:"in_list,omitempty"`
 }
+
+// MarginCell is a cell of an unused column, or else the comment or the look of a row.
+type MarginCell struct {
+	Kind   MarginKind `json:"kind,omitempty"`
+	Column string     `json:"column,omitempty"`
+	// Value is empty only if that is rare, or for a comment, whose text is not read.
+	Value string `json:"value,omitempty"`
+	// IsRare says that the cell marks its row.
+	IsRare bool `json:"rare,omitempty"`
+}
+
+// MarginKind is empty for a cell of a column.
+type MarginKind string
+
+// The other parts of a margin. The value of a look is that of table.Row.Look.
+const (
+	Comment MarginKind = "comment"
+	Look    MarginKind = "look"
+	// Dropped stands for a rare cell whose value is no longer kept.
+	Dropped MarginKind = "dropped"
+)
 
 // Action is what a change does to the field that it names.
 type Action string

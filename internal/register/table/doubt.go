@@ -62,10 +62,6 @@ func checkWidths(t *Table, text []byte, sep byte, fields map[int]int, usual int)
 		return fmt.Errorf("the file is cut short: it ends in line %d after %d of %d cells; get the whole file, or end that line if it is whole",
 			last.Line, width(last.Line), header)
 	}
-	isShort := func(r Row) bool { return width(r.Line) < header }
-	if i := slices.IndexFunc(t.Rows, isShort); i >= 0 && len(t.Rows) > 1 && !slices.ContainsFunc(t.Rows[i+1:], isShort) {
-		t.Short = t.Rows[i].Line
-	}
 	for i, r := range t.Rows {
 		switch {
 		case r.width() > header:

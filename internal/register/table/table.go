@@ -99,8 +99,6 @@ type Table struct {
 	Doubts []Doubt
 	// Uneven has the lines of separated text whose cells may have shifted, each of which has one of Doubts.
 	Uneven map[int]bool
-	// Short is the only line with fewer cells than the header, or 0.
-	Short int
 	// Balloons counts the placemarks of KML that have fields in a table of their description.
 	Balloons int
 }

@@ -27,6 +27,7 @@ type odsReader struct {
 	rowRepeat    int
 	rowHidden    bool
 	rowErrors    int // the errors before this row
+	rowComments  int // and the comments
 	col          int
 	cell         attributes
 	paragraphs   int
@@ -140,6 +141,7 @@ func (r *odsReader) start(name string, attrs attributes) error {
 		r.paint.addColumns(&r.packer, first, len(r.columnStyles)-1, r.styles.cellStyle(attrs.get("default-cell-style-name")).paint())
 	case name == "table-row":
 		r.col, r.rowErrors = 0, len(r.errors)
+		r.rowComments = len(r.comments)
 		r.rowRepeat = repeat(attrs, "number-rows-repeated")
 		r.rowHidden = isCollapsed(attrs)
 		r.paintRow(attrs)
@@ -277,6 +279,7 @@ func (r *odsReader) endRow() {
 	r.countRowRead()
 	r.paint.endLines(&r.packer, r.line, r.line+r.rowRepeat-1)
 	failures := r.errors[r.rowErrors:]
+	comments := r.comments[r.rowComments:]
 	if len(r.spans) > 0 || len(failures) > 0 {
 		if r.rowRepeat > MaxRows && r.err == nil {
 			r.err = fmt.Errorf("sheet %q: %w", clip(r.name), errRows)
@@ -289,6 +292,11 @@ func (r *odsReader) endRow() {
 			for _, e := range failures {
 				if i > 0 {
 					r.addError(&r.packer, r.line+i, e.Column, e.Value)
+				}
+			}
+			for _, c := range comments {
+				if i > 0 {
+					r.addComment(&r.packer, r.line+i, c.col)
 				}
 			}
 			r.addAt(&r.packer, r.added, r.line+i, r.rowHidden)

@@ -86,9 +86,11 @@ func (s *odsStyles) end(name string) error {
 
 // resolve returns a style with all that it inherits.
 func (s *odsStyles) resolve(family, name string) odsStyle {
-	const maxParents = 16 // A file can make a circle of them.
+	// This runs for each cell, and a file can make a circle of parents or a name of megabytes.
+	const maxParents, longestName = 16, 1024
+
 	var style odsStyle
-	for i := 0; i <= maxParents && s.isPainted && name != ""; i++ {
+	for i := 0; i <= maxParents && s.isPainted && name != "" && len(name) <= longestName; i++ {
 		found := s.byName[styleName{family, name}]
 		if found == nil {
 			break

@@ -145,11 +145,11 @@ func (c *comparison) isAsRecorded(id string, row *declarationv1.Body, record *pa
 
 // rejoin moves unseen records to the new rows that continue them.
 func (c *comparison) rejoin(unseen Published) {
-	if len(unseen) == 0 {
+	fresh := slices.DeleteFunc(slices.Clone(c.pairs), func(p *pair) bool { return p.record.Body != nil })
+	if len(unseen) == 0 || len(fresh) == 0 {
 		return
 	}
 	ids := slices.Sorted(maps.Keys(unseen))
-	fresh := slices.DeleteFunc(slices.Clone(c.pairs), func(p *pair) bool { return p.record.Body != nil })
 	var old, new []pairing.Row
 	for _, id := range ids {
 		old = append(old, rowOf(unseen[id].Body))
@@ -157,9 +157,9 @@ func (c *comparison) rejoin(unseen Published) {
 	for _, p := range fresh {
 		new = append(new, rowOf(p.row.Body))
 	}
-	listed := map[string]bool{}
+	listed := pairing.NewCensus()
 	for _, row := range c.reading.rows {
-		listed[changes.Organisation(row.Body)] = true
+		listed.Add(rowOf(row.Body))
 	}
 	found := pairing.New(old, new)
 	found.ByContent(listed)

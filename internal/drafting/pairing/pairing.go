@@ -17,17 +17,55 @@ const maxNamesakes = 50
 type Row struct {
 	ID string
 	// MadeUp says that the table gives the row no id. Two rows to which it gives different ids are
-	// different rows, unless they have the same Content, Title or Anonymous.
+	// different rows, unless they have the same Content, Title, description or Anonymous.
 	MadeUp       bool
 	Organisation string
 	Title        string // the organisation and the name
 	Content      string // equal for rows that say the same
 	Anonymous    string // like Content, without the organisation
 	IsNameCut    bool   // words of its name were erased, so no row may have that name
-	// Cells are compared by changes.Column.Same. Those called name, summary and purpose find a row
-	// whose title has changed.
+	// Cells are compared by changes.Column.Same. The one called name, and those that mean a summary
+	// or a purpose, find a row whose title has changed.
 	Cells map[changes.Column]string
 }
+
+func title(r Row) string       { return r.Title }
+func description(r Row) string { return textKey(r, "summary") }
+func purpose(r Row) string     { return textKey(r, "purpose") }
+
+// textKey stands for a row's organisation and its cells of one meaning. It is "" if those are empty.
+func textKey(r Row, meaning string) string {
+	var texts []string
+	for column, cell := range r.Cells {
+		if cell != "" && column.Meaning() == meaning {
+			texts = append(texts, column.Fingerprint(cell))
+		}
+	}
+	if texts == nil {
+		return ""
+	}
+	slices.Sort(texts)
+	return strings.Join(texts, "") + r.Organisation
+}
+
+// Census counts how many rows of a table have each organisation, and each name and text within it.
+type Census struct{ organisations, titles, descriptions, purposes map[string]int }
+
+// NewCensus returns the census of a table without rows.
+func NewCensus() Census {
+	return Census{map[string]int{}, map[string]int{}, map[string]int{}, map[string]int{}}
+}
+
+// Add counts a row.
+func (c Census) Add(r Row) {
+	c.organisations[r.Organisation]++
+	c.titles[title(r)]++
+	c.descriptions[description(r)]++
+	c.purposes[purpose(r)]++
+}
+
+// Lists reports whether a row has the organisation.
+func (c Census) Lists(organisation string) bool { return c.organisations[organisation] > 0 }
 
 var madeUpID = lazy.Regexp(`^table:.*#[0-9a-f]{16}$`)
 
@@ -131,9 +169,9 @@ func (p *Pairing) ByKey(key func(Row) string, fits func(old, new Row) bool) {
 	}
 }
 
-// ByContent pairs rows by what they say, from the surest likeness to the vaguest. listed has the
-// organisations of all rows of the table, also of those that are not in this pairing.
-func (p *Pairing) ByContent(listed map[string]bool) {
+// ByContent pairs rows by what they say, from the surest likeness to the vaguest. table has all
+// new rows, also those that are not in this pairing: what a further row has too tells none apart.
+func (p *Pairing) ByContent(table Census) {
 	for _, g := range p.groups(func(r Row) string { return r.Content }) {
 		if len(g.old) == len(g.new) { // They are interchangeable.
 			for n, i := range g.old {
@@ -141,25 +179,18 @@ func (p *Pairing) ByContent(listed map[string]bool) {
 			}
 		}
 	}
-	title := func(r Row) string { return r.Title }
-	p.ByKey(title, nil)
+	p.ByKey(title, func(_, new Row) bool { return table.titles[title(new)] == 1 })
 	p.ByKey(func(r Row) string { return r.Anonymous }, nil)
 	for _, g := range p.groups(title) {
 		if len(g.old) <= maxNamesakes && len(g.new) <= maxNamesakes {
 			p.joinClosest(g)
 		}
 	}
-	for _, column := range []changes.Column{"summary", "purpose"} {
-		// A system has a new name, and the same text.
-		p.ByKey(func(r Row) string {
-			if text := column.Fingerprint(r.Cells[column]); text != "" {
-				return text + r.Organisation
-			}
-			return ""
-		}, isEdited)
-	}
+	// A row has a new name, and the same text. Many systems have one purpose, so that alone says too little.
+	p.ByKey(description, func(_, new Row) bool { return table.descriptions[description(new)] == 1 })
+	p.ByKey(purpose, func(old, new Row) bool { return table.purposes[purpose(new)] == 1 && isEdited(old, new) })
 	// An organisation has a new name, and the old one is in no row.
-	isRenamed := func(old, new Row) bool { return !listed[old.Organisation] && isEdited(old, new) }
+	isRenamed := func(old, new Row) bool { return !table.Lists(old.Organisation) && isEdited(old, new) }
 	p.ByKey(func(r Row) string { return r.Cells["name"] }, isRenamed)
 }
 

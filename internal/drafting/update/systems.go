@@ -68,7 +68,7 @@ type matching struct {
 	says       []*said
 	found      []*candidate    // of each row
 	chosen     map[*Record]int // see choose
-	listed     map[string]bool
+	listed     pairing.Census
 	known      map[*said]pairing.Row
 	hasNoIDs   bool // the rows' ids don't count
 	isByNewest bool // a record is known by its newest revision, and not by its base
@@ -76,9 +76,9 @@ type matching struct {
 }
 
 func newMatching(says []*said) *matching {
-	m := &matching{says: says, found: make([]*candidate, len(says)), listed: map[string]bool{}, known: map[*said]pairing.Row{}}
+	m := &matching{says: says, found: make([]*candidate, len(says)), listed: pairing.NewCensus(), known: map[*said]pairing.Row{}}
 	for _, s := range says {
-		m.listed[s.Organisation] = true
+		m.listed.Add(m.rowOf(s))
 	}
 	return m
 }
@@ -188,7 +188,7 @@ func (c *comparison) pairSystems() error {
 		m.isByNewest = isByNewest
 		m.round(all, func(p *pairing.Pairing) {
 			p.ByKey(func(r pairing.Row) string { return r.Cells["name"] }, func(old, new pairing.Row) bool {
-				return (old.MadeUp || new.MadeUp) && (old.Organisation == city || new.Organisation == city || !m.listed[old.Organisation] && isOnlyName(old, new))
+				return (old.MadeUp || new.MadeUp) && (old.Organisation == city || new.Organisation == city || !m.listed.Lists(old.Organisation) && isOnlyName(old, new))
 			})
 		})
 	}

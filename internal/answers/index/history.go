@@ -86,16 +86,17 @@ func (h *history) Stands(subject declaration.Subject) bool {
 		h.w.key(subject.String()), h.r.id)
 }
 
-// Namesakes returns only the last, which is all that changes.Explain reads.
-func (h *history) Namesakes(_ declaration.Kind, key changes.NameKey) []declaration.Subject {
-	found := value[string](h.ctx, h.w.conn, `SELECT subject FROM name_key k CROSS JOIN record_revision USING (id)
+// Namesakes returns only as many as changes.Explain reads.
+func (h *history) Namesakes(_ declaration.Kind, key changes.NameKey) (subjects []declaration.Subject) {
+	found := list[string](h.ctx, h.w.conn, `SELECT subject FROM name_key k CROSS JOIN record_revision USING (id)
 		WHERE key = ?1 AND withdraws = 1 AND k.id >= ?2 AND k.id < ?3 AND (next_id IS NULL OR next_id > ?3)
-		ORDER BY k.id DESC LIMIT 1`, string(key), h.w.base, h.r.id)
-	subject, err := declaration.ParseSubject(strings.TrimPrefix(found, h.w.key("")))
-	if err != nil {
-		return nil
+		ORDER BY k.id DESC LIMIT ?4`, string(key), h.w.base, h.r.id, changes.MaxNamesakes)
+	for _, name := range found {
+		if subject, err := declaration.ParseSubject(strings.TrimPrefix(name, h.w.key(""))); err == nil {
+			subjects = append(subjects, subject)
+		}
 	}
-	return []declaration.Subject{subject}
+	return subjects
 }
 
 func (h *history) Sites(body *declarationv1.Body) (changes.Sites, error) {

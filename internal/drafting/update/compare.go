@@ -262,7 +262,7 @@ func nameKey(text string) string {
 
 // describe returns by what a row or a record is known.
 func describe(b *declarationv1.Body) *said {
-	s := &said{Name: nameKey(textOf(declaration.Name(b))), Organisation: nameKey(changes.Organisation(b))}
+	s := &said{Name: nameKey(textOf(declaration.Name(b))), Organisation: nameKey(changes.Office(b))}
 	id := importer.RowID(b)
 	if id != "" {
 		s.ID = fingerprint(id)

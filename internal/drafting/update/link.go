@@ -50,6 +50,7 @@ func (c *comparison) link(e *entry) error {
 		e.Said = e.Said.identity()
 		e.Pending = nil
 	}
+	e.Said.addOffice(r)
 	if e.Pending == nil || len(e.Pending.After) == 0 {
 		return nil
 	}
@@ -64,8 +65,16 @@ func (c *comparison) link(e *entry) error {
 		}
 	}
 	e.Said = e.Pending.Said
+	e.Said.addOffice(r)
 	e.Pending = nil
 	return nil
+}
+
+// addOffice takes the office from a row's service or data use. Earlier releases have stored none for those.
+func (s *said) addOffice(r *Record) {
+	if s.Organisation == "" && r.Body.GetDeployment() == nil {
+		s.Organisation = describe(r.Body).Organisation
+	}
 }
 
 func (c *comparison) isRecordOf(e *entry, r *Record) bool {

@@ -36,8 +36,9 @@ func (d *differ) predecessors(at place, owns, begins bool) {
 			if slices.Contains(had, key) {
 				continue
 			}
-			if found := d.view.Namesakes(kind, key); len(found) > 0 {
-				subjects = append(subjects, found[0].String())
+			found := first(d.view.Namesakes(kind, key), MaxNamesakes)
+			if i := slices.IndexFunc(found, func(s declaration.Subject) bool { return d.maySucceed(at.new, s) }); i >= 0 {
+				subjects = append(subjects, found[i].String())
 			}
 		}
 	}
@@ -57,6 +58,21 @@ func (d *differ) predecessors(at place, owns, begins bool) {
 			d.records(at)
 		}
 	}
+}
+
+// maySucceed reports whether a record may continue a withdrawn namesake. For readers that of another
+// office is another thing. Rules suspect that the city has only named another office.
+func (d *differ) maySucceed(body *declarationv1.Body, namesake declaration.Subject) bool {
+	is := officeOf(body)
+	if d.asRuled || is == nil {
+		return true
+	}
+
+	fits := func(a, b string) bool {
+		return a == "" || b == "" || declaration.NormalName(a) == declaration.NormalName(b)
+	}
+	was := officeOf(d.record(namesake.String()))
+	return fits(was.GetName(), is.GetName()) && fits(was.GetDepartment(), is.GetDepartment())
 }
 
 // links compares two lists of data uses or of assessments, and the records that they name.

@@ -160,8 +160,31 @@ func Cells(b *declarationv1.Body) map[Column]string {
 }
 
 // Accountable returns the party that answers for a deployment or an observed data use, or nil.
-func Accountable(b *declarationv1.Body) (found *declarationv1.Party) {
-	parties, isUse := b.GetDeployment().GetParties(), b.GetDataUse() != nil && b.GetSource() != nil
+// It decides whom a copy is about, and published scores rest on that. To tell records apart, use Office.
+func Accountable(b *declarationv1.Body) *declarationv1.Party {
+	if b.GetDeployment() == nil && !IsRow(b) {
+		return nil
+	}
+	return officeOf(b)
+}
+
+// Office names the body that answers for a deployment, a data use or a service, or returns "". Two offices
+// may each have a record of one name. A register of data uses has one controller for all its rows, and
+// names their offices as departments of it. Cards store a deployment's office without its department.
+func Office(b *declarationv1.Body) string {
+	p := officeOf(b)
+	if p.GetDepartment() == "" || b.GetDeployment() != nil {
+		return p.GetName()
+	}
+	return p.GetName() + ", " + p.GetDepartment()
+}
+
+func officeOf(b *declarationv1.Body) (found *declarationv1.Party) {
+	if s := b.GetService(); s != nil {
+		return s.GetCompetentBody()
+	}
+
+	parties, isUse := b.GetDeployment().GetParties(), b.GetDataUse() != nil
 	if isUse {
 		parties = b.GetDataUse().GetParties()
 	}
@@ -176,7 +199,7 @@ func Accountable(b *declarationv1.Body) (found *declarationv1.Party) {
 	return found
 }
 
-// Organisation returns the name of that party, or "".
+// Organisation returns the name of the Accountable party, or "".
 func Organisation(b *declarationv1.Body) string { return Accountable(b).GetName() }
 
 // IsRow reports whether a body quotes the row of a register.

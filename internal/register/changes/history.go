@@ -22,7 +22,7 @@ type History interface {
 	// is not known, because only a withdrawal excuses a change.
 	Stands(subject declaration.Subject) bool
 	// Namesakes returns the records of a kind that are withdrawn and for which KeyOf gives key, the
-	// last withdrawn first. Explain reads only the first, but an Overlay needs all of them.
+	// last withdrawn first. Explain reads only MaxNamesakes, but an Overlay needs all of them.
 	Namesakes(kind declaration.Kind, key NameKey) []declaration.Subject
 	// Sites returns all sites of a deployment, also those in attachments; see places.Reader. After
 	// an error a change tells only the number of places. Rules see the same effect then, and readers

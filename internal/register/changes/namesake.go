@@ -10,6 +10,9 @@ import (
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
+// MaxNamesakes is among how many withdrawn records of one name a record's predecessor is sought.
+const MaxNamesakes = 8
+
 // NameKey stands for a record's kind and name, whatever the name's case and spacing. Two records
 // have the same name if they have the same key. It is "name/use/" and the first 16 bytes of the
 // SHA-256 of declaration.NormalName in hex. Nodes store these keys, so their form must not change.

@@ -60,7 +60,7 @@ func (c *comparison) compareLists() error {
 	joinPlaces(old, new)
 	for _, p := range c.pairs {
 		if p.isCompared() {
-			joinPlaces(p.spare, slices.DeleteFunc(unjoined(p.new), (*spot).isInRecord))
+			joinPlaces(p.spare, slices.DeleteFunc(slices.Clone(p.new), func(s *spot) bool { return s.other == nil && s.isInRecord() }))
 		}
 	}
 	c.marking.maskPairedRows(new)

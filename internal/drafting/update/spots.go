@@ -3,6 +3,7 @@ package update
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -298,9 +299,10 @@ func joinBy(old, new []*spot, key func(*spot) string) {
 	}
 }
 
-// joinPlaces pairs the rows that changes.PairSites takes for one place.
-func joinPlaces(old, new []*spot) {
-	old, new = unjoined(old), unjoined(new)
+// joinPlaces pairs the rows that changes.PairSites takes for one place. The rows that have a partner
+// still count, because an id or a label that one of them shares tells no place apart.
+func joinPlaces(allOld, allNew []*spot) {
+	old, new := unjoined(allOld), unjoined(allNew)
 	if len(old) == 0 || len(new) == 0 {
 		return
 	}
@@ -318,9 +320,18 @@ func joinPlaces(old, new []*spot) {
 		}
 		return out
 	}
-	for is, was := range changes.PairSites(sitesOf(old), sitesOf(new)) {
+	for is, was := range changes.PairSitesAmong(sitesOf(old), sitesOf(new), distinctSites(allOld), distinctSites(allNew)) {
 		spots[is].other, spots[was].other = spots[was], spots[is]
 	}
+}
+
+// distinctSites returns the sites of some rows. Rows that say the same are devices of one site.
+func distinctSites(rows []*spot) []*declarationv1.Site {
+	sites := map[string]*declarationv1.Site{}
+	for _, s := range rows {
+		sites[s.key] = s.site
+	}
+	return slices.Collect(maps.Values(sites))
 }
 
 // joinRows pairs the old and the new rows of one system.

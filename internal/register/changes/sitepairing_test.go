@@ -47,19 +47,23 @@ func TestRoundsOfThePairing(t *testing.T) {
 		old, new string
 		want     []int // the index of each new site's partner
 	}{
-		"numbers shift on one pole":              {"1,A,1 2,B,1", "1,N,1 2,A,1 3,B,1", []int{none, 0, 1}},
-		"numbers shift in one street":            {"1,A,1 2,A,2", "1,A,9 2,A,1 3,A,2", []int{none, 0, 1}},
-		"one of two twins goes":                  {"1,A,1 2,A,1", "2,A,1", []int{1}},
-		"id and point go before the id":          {"1,A,1 1,B,2", "1,C,2", []int{1}},
-		"id and label go before the id":          {"1,A,1 1,B,2", "1,B,3", []int{1}},
-		"the id goes before the point":           {"1,A,1 2,B,2", "2,C,1", []int{1}},
-		"the point goes before the label":        {"1,A,1 2,B,2", "3,A,2", []int{1}},
-		"a label that each list has once pairs":  {"1,A,1", "2,A,2", []int{0}},
-		"a label that was there twice does not":  {"1,A,1 2,A,2", "1,A,1 3,A,3", []int{0, none}},
-		"a label that is there twice does not":   {"1,A,1", "2,A,2 3,A,3", []int{none, none}},
-		"namesakes that have nothing else stay":  {",A, ,A,", ",A, ,A,", []int{0, 1}},
-		"lacking the same thing is no agreement": {",A, ,,1 1,,", ",B, ,,2 2,,", []int{none, none, none}},
-		"two values are not read as one":         {"1,23,1 12,9,2", "12,3,3", []int{1}},
+		"numbers shift on one pole":                {"1,A,1 2,B,1", "1,N,1 2,A,1 3,B,1", []int{none, 0, 1}},
+		"numbers shift in one street":              {"1,A,1 2,A,2", "1,A,9 2,A,1 3,A,2", []int{none, 0, 1}},
+		"one of two twins goes":                    {"1,A,1 2,A,1", "2,A,1", []int{1}},
+		"id and point go before the id":            {"1,A,1 1,B,2", "1,C,2", []int{1}},
+		"id and label go before the id":            {"1,A,1 1,B,2", "1,B,3", []int{1}},
+		"the id goes before the point":             {"1,A,1 2,B,2", "2,C,1", []int{1}},
+		"an id that was there twice does not pair": {"2,A,1 2,B,2", "2,A,1 3,C,3 2,D,4", []int{0, none, none}},
+		"nor one that is there once again":         {"2,A,1 2,B,2", "3,A,1 2,C,3", []int{0, none}},
+		"nor one that is there twice now":          {"1,A,1 2,B,2", "2,A,1 2,C,3", []int{0, none}},
+		"a shared id leaves it to the point":       {"2,A,1 2,B,2 3,C,3", "2,A,1 2,D,3", []int{0, 2}},
+		"the point goes before the label":          {"1,A,1 2,B,2", "3,A,2", []int{1}},
+		"a label that each list has once pairs":    {"1,A,1", "2,A,2", []int{0}},
+		"a label that was there twice does not":    {"1,A,1 2,A,2", "1,A,1 3,A,3", []int{0, none}},
+		"a label that is there twice does not":     {"1,A,1", "2,A,2 3,A,3", []int{none, none}},
+		"namesakes that have nothing else stay":    {",A, ,A,", ",A, ,A,", []int{0, 1}},
+		"lacking the same thing is no agreement":   {",A, ,,1 1,,", ",B, ,,2 2,,", []int{none, none, none}},
+		"two values are not read as one":           {"1,23,1 12,9,2", "12,3,3", []int{1}},
 	} {
 		old := sitesFrom(tc.old, "2025")
 		new := sitesFrom(tc.new, "2026")
@@ -72,6 +76,13 @@ func TestRoundsOfThePairing(t *testing.T) {
 		if !slices.Equal(got, tc.want) {
 			t.Errorf("%s: PairSites(%s; %s) = %v, want %v", name, tc.old, tc.new, got, tc.want)
 		}
+	}
+}
+
+func TestRulesStillPairByASharedID(t *testing.T) {
+	added, removed, altered := compareSites(sitesFrom("2,A,1 2,B,2", "2026"), sitesFrom("2,A,1 2,C,3", "2026"))
+	if len(added) != 0 || len(removed) != 0 || len(altered) != 1 {
+		t.Errorf("rules see %v added, %v removed and %v altered, want one altered as in earlier releases", added, removed, altered)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"sync"
 
 	"google.golang.org/protobuf/proto"
 
@@ -192,11 +193,12 @@ func withoutSharedLists(old, new *declarationv1.Body) (a, b *declarationv1.Body,
 
 // compareSites returns the differences between two lists for rules, whatever their order. However the sites
 // pair, added and removed differ in number as the lists do, so no weakening rests on the pairing.
+// Unlike for readers any id pairs, because what rules see stays the same in every release.
 func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*declarationv1.Site) {
 	p := &sitePairing{old: old, new: new}
 	p.byEquality()
 	unequal := slices.Clone(p.new)
-	p.byPlace(old, new)
+	p.byPlace(idKey, uniqueIn(old, new, (*declarationv1.Site).GetLabel))
 
 	isNew := make(map[*declarationv1.Site]bool, len(p.new))
 	for _, s := range p.new {
@@ -206,16 +208,21 @@ func compareSites(old, new []*declarationv1.Site) (added, removed, altered []*de
 }
 
 // PairSites returns, for each new site, the old one that is the same place, if there is one. It
-// pairs sites that agree in two of id, position and label, then those with the same id, then those
-// with the same position, and then those with a label that each list has once. Where as many sites
-// are left on each side that differ in nothing but their positions and devices, those were corrected.
+// pairs sites that agree in two of id, position and label, then those with an id that each list has once,
+// then those with the same position, and then those with a label that each list has once. Where as many
+// sites are left on each side that differ in nothing but their positions and devices, those were corrected.
 //
 // The order of the lists means nothing. Values are only tested for equality, so they may be
 // fingerprints. A list must not hold one pointer twice.
 func PairSites(old, new []*declarationv1.Site) map[*declarationv1.Site]*declarationv1.Site {
+	return PairSitesAmong(old, new, old, new)
+}
+
+// PairSitesAmong is PairSites for parts of the lists allOld and allNew, in which ids and labels are counted.
+func PairSitesAmong(old, new, allOld, allNew []*declarationv1.Site) map[*declarationv1.Site]*declarationv1.Site {
 	p := &sitePairing{old: old, new: new, partners: map[*declarationv1.Site]*declarationv1.Site{}}
 	p.byEquality()
-	p.byPlace(old, new)
+	p.byPlace(uniqueIn(allOld, allNew, (*declarationv1.Site).GetId), uniqueIn(allOld, allNew, (*declarationv1.Site).GetLabel))
 	p.byAllButPosition()
 	return p.partners
 }
@@ -250,9 +257,8 @@ type sitePairing struct {
 	partners map[*declarationv1.Site]*declarationv1.Site
 }
 
-// byPlace pairs the sites that differ but are one place. It takes the whole lists, with the sites
-// that have a partner already.
-func (p *sitePairing) byPlace(allOld, allNew []*declarationv1.Site) {
+// byPlace pairs the sites that differ but are one place. id and label are the keys that pair on their own.
+func (p *sitePairing) byPlace(id, label siteKey) {
 	// Sites whose id, position and label are all as they were go first, so that the cameras on one
 	// pole keep their own partners.
 	p.by(func(s *declarationv1.Site) []byte {
@@ -265,33 +271,32 @@ func (p *sitePairing) byPlace(allOld, allNew []*declarationv1.Site) {
 	p.by(bothKeys(idKey, positionKey))
 	p.by(bothKeys(idKey, labelKey))
 
-	p.by(idKey)
+	p.by(id)
 	p.by(positionKey)
-
-	// "Main Street" may name many poles, and then says nothing about which one is meant.
-	oldLabels := countLabels(allOld, p.new)
-	newLabels := countLabels(allNew, p.old)
-	p.by(func(s *declarationv1.Site) []byte {
-		if oldLabels[s.GetLabel()] != 1 || newLabels[s.GetLabel()] != 1 {
-			return nil
-		}
-		return labelKey(s)
-	})
+	p.by(label)
 }
 
-// countLabels returns how many sites of a list have the label of each wanted site.
-func countLabels(list, wanted []*declarationv1.Site) map[string]int {
-	counts := make(map[string]int, len(wanted))
-	for _, s := range wanted {
-		counts[s.GetLabel()] = 0
+// uniqueIn returns a key that only those sites have whose value each of two lists has once. "Main Street"
+// may name many poles, and every junction may have a camera 2. Neither then says which one is meant.
+func uniqueIn(old, new []*declarationv1.Site, value func(*declarationv1.Site) string) siteKey {
+	countIn := func(sites []*declarationv1.Site) func() map[string]int {
+		return sync.OnceValue(func() map[string]int { // Most lists are paired before it is needed.
+			counts := make(map[string]int, len(sites))
+			for _, s := range sites {
+				counts[value(s)]++
+			}
+			return counts
+		})
 	}
+	inOld := countIn(old)
+	inNew := countIn(new)
 
-	for _, s := range list {
-		if _, ok := counts[s.GetLabel()]; ok {
-			counts[s.GetLabel()]++
+	return func(s *declarationv1.Site) []byte {
+		if inOld()[value(s)] != 1 || inNew()[value(s)] != 1 {
+			return nil
 		}
+		return []byte(value(s))
 	}
-	return counts
 }
 
 // siteKey returns what partners have in common, or nothing if a site lacks that.

@@ -53,7 +53,8 @@ func (s *Store) download(ctx context.Context, source Source, o Observer, now tim
 		s.Cache.RetryAfter = now.Add(busy.wait)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("reading %s: %w", address.Redacted(), err)
+		// A job's log may be public, and a user's name or a query may be a key.
+		return nil, fmt.Errorf("reading %s://%s%s: %w", address.Scheme, address.Host, address.EscapedPath(), err)
 	}
 	return data, nil
 }

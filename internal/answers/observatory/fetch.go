@@ -99,6 +99,9 @@ func (f *fetcher) get(ctx context.Context, address *url.URL, header http.Header,
 	default:
 		r.data, err = readAtMost(resp.Body, resp.ContentLength, room)
 	}
+	if errors.Is(err, io.ErrUnexpectedEOF) {
+		err = fmt.Errorf("the download breaks off after %d bytes: %w", len(r.data), err)
+	}
 	return r, err
 }
 

@@ -178,7 +178,7 @@ func runImport(ctx context.Context, a *app.App, im *importing, format, file stri
 		return err
 	}
 	ws := im.update.ws
-	data, err := app.ReadTable(file, importer.MaxInput)
+	data, err := im.fetch(ctx, a)
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/text/language"
 
-	"github.com/cityproof/cityproof/internal/answers/observatory"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/desk/trial"
@@ -185,21 +184,6 @@ func (im *importing) tryTable(ctx context.Context, a *app.App) ([]*office.Source
 	}
 	printImported(a, im, done)
 	return []*office.Source{office.Shown(im.file, nil, out.New)}, nil
-}
-
-// fetch reads the table. It downloads an address as an observer does, with all of its pages.
-func (im *importing) fetch(ctx context.Context, a *app.App) ([]byte, error) {
-	source := observatory.Source{Name: nameAfter(im.file), Format: importer.Table, From: im.file}
-	if !source.IsRemote() {
-		return app.ReadTable(im.file, importer.MaxInput)
-	}
-	im.file = source.Name
-	o := &observer{a: a, config: &observatory.Config{Observer: observatory.Observer{Name: "trial", Contact: "one reading"}}}
-	data, err := o.newest(ctx, source)
-	if err != nil {
-		return nil, app.Unknown(err, pagesHint(err, "check the address, or download the file and name that"))
-	}
-	return data, nil
 }
 
 // markMapping adds tables.TrialMark to the table's mapping, if that has the officer's choices or waits for them.

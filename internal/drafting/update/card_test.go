@@ -67,8 +67,8 @@ func TestADamagedOrLaterCardIsRefused(t *testing.T) {
 		content []byte
 		want    string
 	}{
-		"a later layout":          {replace(content, `"layout":1`, `"layout":2`), "a later version"},
-		"no layout":               {replace(content, `"layout":1,`, ""), "damaged"},
+		"a later layout":          {replace(content, `"layout":2`, `"layout":3`), "a later version"},
+		"no layout":               {replace(content, `"layout":2,`, ""), "damaged"},
 		"cut off":                 {content[:len(content)/2], "JSON"},
 		"a null row":              {replace(content, `"rows":[`, `"rows":[null,`), "damaged"},
 		"a row without its base":  {replace(content, `"rows":[`, `"rows":[{"mark":"x"},`), "damaged"},
@@ -113,16 +113,15 @@ func TestADeclinedRowStaysOutAndLeavesNoCell(t *testing.T) {
 		c.opt.As = test.as
 		c.bring(test.file, "*")
 
-		longer, log := []byte(string(test.file)+test.row), c.log()
-		log.AllowsNew = false
-		r := c.compareWith(log, longer)
-		c.choose(r, update.Choices{Shown: []string{r.Doubtful[0].Key}})
+		longer := []byte(string(test.file) + test.row)
+		r := c.compare(longer)
+		c.choose(r, update.Choices{Shown: []string{r.Rows[0].Key}})
 		c.wantNoneKept("SECRET", "helter", "refuge", "Nightowl", "52.379")
 
 		c.memory = nil // Another folder has only the card.
 		for _, file := range [][]byte{longer, replace(longer, "Shelter door", "Side door")} {
 			r = c.compare(file)
-			choices := update.Choices{Reason: "All.", Confirm: []string{update.All}}
+			choices := update.Choices{Reason: "All."}
 			if out := c.choose(r, choices); len(out.New)+len(out.Changed) > 0 || len(r.Undecided(choices)) > 0 {
 				t.Errorf("the declined row gives %d drafts, and leaves %+v open", len(out.New)+len(out.Changed), r.Undecided(choices))
 			}

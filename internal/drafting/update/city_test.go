@@ -159,10 +159,10 @@ func (c *city) open(file []byte) *importer.Input {
 	return in
 }
 
-// log returns what an update reads of a town whose new rows are public. A person brings a table that has no card.
+// log returns what an update reads of the town.
 func (c *city) log() update.Log {
 	c.t.Helper()
-	log := update.Log{Attachment: c.attachment, Private: c.private, IsRead: true, AllowsNew: true}
+	log := update.Log{Attachment: c.attachment, Private: c.private, IsRead: true}
 	for s := range c.revisions {
 		log.Records = append(log.Records, c.newest(s))
 	}
@@ -184,7 +184,6 @@ func (c *city) log() update.Log {
 		}
 	}
 	log.Adopts = log.Card == nil
-	log.HasPerson = log.Card == nil
 
 	if err := update.Link(log); err != nil {
 		c.t.Fatal(err)
@@ -279,10 +278,10 @@ func (c *city) bringDespite(doubt update.Doubt, file []byte, want ...string) com
 
 	var keys []string
 	for _, row := range r.Doubtful {
-		// Without a card, an earlier update looks like a correction, and a new row like one that was left out.
-		if row.Doubt == doubt || (row.Doubt == update.Conflict || row.Doubt == update.Untraced) && r.IsAdoption {
+		// Without a card, an earlier update looks like a correction.
+		if row.Doubt == doubt || row.Doubt == update.Conflict && r.IsAdoption {
 			keys = append(keys, row.Key)
-		} else if row.Doubt != update.MayBeRenamed { // Withdrawing the missing rows settles that.
+		} else {
 			c.t.Fatalf("%s waits as %q, with changes in %q", row.Name, row.Doubt, row.Fields)
 		}
 	}
@@ -317,7 +316,7 @@ func (c *city) unchanged(file []byte) comparison {
 // imports publishes a file as cityproof import --out and publish do. edit may change the drafts.
 func (c *city) imports(file []byte, edit func([]*draft.Draft)) {
 	c.t.Helper()
-	out := c.choose(c.compareWith(update.Log{AllowsNew: true}, file), update.Choices{})
+	out := c.choose(c.compareWith(update.Log{}, file), update.Choices{})
 	run, err := update.ParseRun(out.Run.Format())
 	if err != nil {
 		c.t.Fatal(err)

@@ -144,13 +144,16 @@ func (c *comparison) publishedRows() (all, unchanged []table.Row) {
 	return all, unchanged
 }
 
-// noteReview tells the outcome's run whether its drafts need a review. If that comes later, the run gets the margins.
+// noteReview tells the outcome's run whether its drafts need a review. If that comes later, the run gets the marks and the margins.
 func (c *comparison) noteReview(out *Outcome, choices Choices) {
 	run := out.Run
 	run.Card.HasHadMargin = c.card.HasHadMargin || c.fileMargins().Exist()
 	run.IsPublic = c.WhyReview(choices) == ""
 	run.IsUnreviewed = !run.IsPublic && !choices.IsReviewed
-	if !choices.ReviewsLater || !c.fileMargins().Exist() {
+	if !choices.ReviewsLater {
+		return
+	}
+	if c.noteMarks(out); !c.fileMargins().Exist() {
 		return
 	}
 

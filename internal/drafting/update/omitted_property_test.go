@@ -86,19 +86,19 @@ func (c *city) rows() (n int) {
 	return n
 }
 
-// confirmAll brings a file with --confirm all, and with a yes to the key of each changed row that waits.
+// confirmAll brings a file with a yes to the key of each changed row that waits.
 func (c *city) confirmAll(file []byte) comparison {
 	c.t.Helper()
 	c.publishOwnColumns(file)
 	r := c.compare(file)
-	choices := update.Choices{Reason: "The yearly review.", Confirm: []string{update.All}, AddWords: true, Yes: map[string]bool{}}
+	choices := update.Choices{Reason: "The yearly review.", AddWords: true, Yes: map[string]bool{}}
 	for _, row := range r.Doubtful {
 		if row.State == update.Changed {
 			choices.Confirm = append(choices.Confirm, row.Key)
 		}
 	}
 	for _, row := range r.Rows {
-		choices.Yes[row.Key] = row.State == update.Missing && !r.HoldsRows(choices)
+		choices.Yes[row.Key] = row.State == update.Missing && !slices.ContainsFunc(r.Unconfirmed(choices), func(row update.Row) bool { return row.State == update.New })
 	}
 	c.accept(c.choose(r, choices))
 	return r
@@ -226,7 +226,7 @@ func TestOtherCellsOfARowFollowAfterAnErasure(t *testing.T) {
 	bothWays(t, "", file, func(t *testing.T, c *city) {
 		c.omit(resident)
 		next := replace(file, "Built", "Ranks claims. Built", "Fair claims,Pilot", "Quick claims,In use")
-		if out := c.save(c.compare(next), true, update.All); out.Changed != nil {
+		if out := c.save(c.compare(next), true); out.Changed != nil {
 			t.Fatal("a difference from an erased revision needs no yes of its own")
 		}
 		c.wantNotes(c.confirmAll(next), "omitted Ranking deployment.summary")
@@ -255,7 +255,7 @@ func TestARowThatMayBeAMarkedRecordNeedsItsOwnKey(t *testing.T) {
 		c.omit(resident)
 		r := c.compare(replace(file, "Ranking,Built for Thistlewick.", "Ferry,Plans crossings."))
 		c.wantNotes(r, "lookalike Ranking")
-		for key, want := range map[string]int{update.All: 0, "new/ferry": 1} {
+		for key, want := range map[string]int{"all": 0, "new/ferry": 1} {
 			if out := c.choose(r, update.Choices{Confirm: []string{key}}); len(out.New) != want {
 				t.Errorf("confirming %s gives %d new drafts, want %d", key, len(out.New), want)
 			}

@@ -87,7 +87,7 @@ func TestARecordThatLostItsWholeNameKeepsItsRow(t *testing.T) {
 			r := c.compare(file)
 			c.want(r)
 			c.wantNotes(r, "omitted […] deployment.name")
-			if hasResident(c.choose(r, update.Choices{Reason: "All.", Confirm: []string{update.All}})) {
+			if hasResident(c.choose(r, update.Choices{Reason: "All."})) {
 				t.Fatal("the name comes back")
 			}
 		}

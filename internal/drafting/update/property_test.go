@@ -238,14 +238,7 @@ func TestEditsOfEqualRowsGiveTheSitesOfAnImport(t *testing.T) {
 			s.begin(c, 30, seed%2 == 0)
 			for range 3 {
 				s.revise(s.IntN(5), s.IntN(4), s.IntN(4))
-				doubt := update.Doubt("")
-				for _, row := range c.compare(s.file()).Doubtful {
-					isTwin := func(other []string) bool { return other[1] == row.Name && &other[0] != &s.rows[row.Line-2][0] }
-					if row.Doubt == update.Shifted && row.State == update.Changed && slices.ContainsFunc(s.rows, isTwin) {
-						doubt = update.Shifted // It may be the new one of the two, so it needs its own yes.
-					}
-				}
-				c.bringDespite(doubt, s.file(), "*")
+				c.bring(s.file(), "*")
 				sameAsImport(c, s.file())
 				c.wantNotes(c.unchanged(s.file()))
 			}

@@ -36,6 +36,8 @@ type Run struct {
 	// Card is the next card, without the new rows.
 	Card *Card    `json:"card"`
 	New  []*entry `json:"new,omitempty"`
+	// Marks has, for each of those, what its row is known by, or each of its places. What is not signed is declined.
+	Marks map[string][][]string `json:"marks,omitempty"`
 	// Confirmed has the marks of those that may go out although something speaks against them.
 	Confirmed []string `json:"confirmed,omitempty"`
 	// IsPublic says that its drafts need no review.
@@ -260,7 +262,7 @@ func (r *Run) Apply(old *Card, drafts []*draft.Draft, files declaration.Getter, 
 	}
 
 	c := newComparison(Log{Attachment: files})
-	added, unseen, err := r.addNew(c, next, r.recordsByRow(drafts, now))
+	added, unseen, err := r.addNew(c, next, r.recordsByRow(drafts, now), now)
 	if err != nil {
 		return nil, err
 	}
@@ -325,7 +327,7 @@ func (r *Run) recordsByRow(drafts []*draft.Draft, now time.Time) map[string][]*R
 
 // addNew gives a card the run's new rows. It returns those that are signed now, and the headers of the
 // columns whose cells somebody has taken out of all their drafts.
-func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (added []*entry, unseen []string, _ error) {
+func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record, now time.Time) (added []*entry, unseen []string, _ error) {
 	isSigned, isWaiting := map[string]bool{}, map[string]bool{}
 	for _, e := range next.Rows {
 		isSigned[e.Said.key()] = isSigned[e.Said.key()] || e.isLinked
@@ -334,6 +336,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 	seen := newColumnsSeen(r.Card.Sealed())
 	isReplaced, isOpen := map[string]bool{}, false
+	signed := map[string]map[string]bool{}
 	var struck []*entry
 	for _, row := range r.New {
 		records := byRow[row.Mark]
@@ -341,6 +344,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 			isOpen = isOpen || !isSigned[row.Said.key()]
 			if !isSigned[row.Said.key()] && !isWaiting[row.Said.key()] {
 				struck = append(struck, &entry{Mark: row.Mark, Said: row.Said.identity()})
+				signed[row.Mark] = nil
 			}
 			continue
 		}
@@ -352,6 +356,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 		}
 		e.IsEdited = isEdited(e.Said, records)
 		sites, _ := c.sitesOf(records[0]) // Sending reports a list that can't be read.
+		signed[row.Mark] = marksOfSigned(e, r.Marks[row.Mark], sites)
 		seen.note(row.Said, records, sites)
 		added = append(added, e)
 		isReplaced[row.Said.key()] = true
@@ -359,6 +364,7 @@ func (r *Run) addNew(c *comparison, next *Card, byRow map[string][]*Record) (add
 
 	next.Rows = slices.DeleteFunc(next.Rows, func(e *entry) bool { return !e.isLinked && isReplaced[e.Said.key()] })
 	next.Rows = slices.Concat(next.Rows, added, struck)
+	r.declineUnsigned(next, signed, now)
 	key := r.key()
 	next.Runs = slices.DeleteFunc(next.Runs, func(other string) bool { return other == key })
 	if len(added) > 0 || isOpen { // The signing may also stop halfway.

@@ -40,7 +40,8 @@ func TestServicesFollowTheirRows(t *testing.T) {
 		}
 
 		emptied := c.compare(replace(next, "Front desk", "", "https://town.example/child", "", "Help with the rent.", ""))
-		c.wantNotes(emptied, "emptied New births service.competent_body.name service.channels", "emptied Rent support service.summary")
+		c.wantNotes(emptied, "needed New births service.channels")
+		c.want(emptied, "changed New births", "changed Rent support")
 	})
 }
 
@@ -63,12 +64,9 @@ func TestTranslationsFollowTheirCells(t *testing.T) {
 		wantSummary("en", "Predicts full bins.", "nl", "Voorspelt lege bakken.")
 
 		emptied := replace(next, "Voorspelt lege bakken.", "")
-		for range 2 {
-			r := c.compare(emptied)
-			c.wantNotes(r, "emptied Bins deployment.summary")
-			c.save(r, false)
-		}
-		wantSummary("en", "Predicts full bins.", "nl", "Voorspelt lege bakken.")
+		c.bring(emptied, "changed Bins")
+		c.unchanged(emptied)
+		wantSummary("en", "Predicts full bins.")
 	})
 }
 

@@ -47,9 +47,6 @@ func whole(_ int, row []string) []string { return row }
 // whole file changes nothing after it.
 func staysUnsaid(t *testing.T, as string, rows [][]string, why update.Why, edit func(int, []string) []string) {
 	bothWays(t, as, fileOf(rows, whole), func(t *testing.T, c *city) {
-		if why == update.Emptied { // No guess uses a column without any value.
-			c.opt.Mapping = c.open(fileOf(rows, whole)).Mapping
-		}
 		r := c.unchanged(fileOf(rows, edit))
 		if !slices.ContainsFunc(r.Notes, func(n update.Note) bool { return n.Why == why }) {
 			t.Errorf("the notes are %q, want one that says %s", notes(r), why)
@@ -62,7 +59,7 @@ func staysUnsaid(t *testing.T, as string, rows [][]string, why update.Why, edit 
 	})
 }
 
-func TestALostColumnOrAnEmptiedCellChangesNothing(t *testing.T) {
+func TestALostColumnChangesNothing(t *testing.T) {
 	testenv.Variant(t)
 	withoutPurpose := full()
 	for i := range withoutPurpose {
@@ -75,26 +72,61 @@ func TestALostColumnOrAnEmptiedCellChangesNothing(t *testing.T) {
 			t.Run(name+" is dropped", func(t *testing.T) {
 				staysUnsaid(t, as, rows, update.Dropped, func(_ int, row []string) []string { return slices.Delete(row, column, column+1) })
 			})
-			if as != "" && column < 4 { // The other cell still gives a label.
-				continue
-			}
-			t.Run(name+" is emptied", func(t *testing.T) {
-				staysUnsaid(t, as, rows, update.Emptied, func(line int, row []string) []string {
-					if line > 0 {
-						row[column] = ""
-					}
-					return row
-				})
-			})
 		}
+	}
+}
+
+func TestAnEmptiedCellLosesItsValue(t *testing.T) {
+	testenv.Variant(t)
+	for as, rows := range map[string][][]string{"": full(), "cameras": fullPlaces()} {
+		for column := 2; column < len(rows[0]); column++ {
+			for _, last := range []int{1, 2} {
+				t.Run(fmt.Sprint(as, " ", rows[0][column], " to line ", last), func(t *testing.T) {
+					emptied := fileOf(rows, func(line int, row []string) []string {
+						if line > 0 && line <= last {
+							row[column] = ""
+						}
+						return row
+					})
+					bothWays(t, as, fileOf(rows, whole), func(_ *testing.T, c *city) {
+						c.opt.Mapping = c.open(fileOf(rows, whole)).Mapping // No guess uses a column without any value.
+						for _, file := range [][]byte{emptied, fileOf(rows, whole)} {
+							c.bring(file, "*")
+							c.unchanged(file)
+							saysWhatAnImportDoes(c, file)
+						}
+					})
+				})
+			}
+		}
+	}
+}
+
+// saysWhatAnImportDoes checks that the standing records have the values that a fresh import of a file gives.
+func saysWhatAnImportDoes(c *city, file []byte) {
+	c.t.Helper()
+	valuesOf := func(of *city) (all []string) {
+		for _, r := range of.log().Records {
+			if r.Stands() {
+				b := proto.CloneOf(r.Body)
+				b.Nonce, b.Reason = nil, nil
+				all = append(all, fmt.Sprintln(b.GetDeployment(), b.GetDataUse(), declaration.Words(b)))
+			}
+		}
+		return slices.Sorted(slices.Values(all))
+	}
+	fresh := newCity(c.t)
+	fresh.opt = c.opt
+	fresh.imports(file, nil)
+	if got, want := valuesOf(c), valuesOf(fresh); !slices.Equal(got, want) {
+		c.t.Errorf("the records say\n%s\nwant\n%s", got, want)
 	}
 }
 
 func TestACellCountsAgainAfterItWasEmpty(t *testing.T) {
 	file := fileOf(full(), whole)
 	bothWays(t, "", file, func(t *testing.T, c *city) {
-		c.unchanged(replace(file, "Police", "", "Predicts full bins.", ""))
-		c.want(c.compare(replace(file, "Predicts full", "Finds full")), "changed Bins")
+		c.bring(replace(file, "Police", ""), "*")
 		c.bring(replace(file, "Police", "none"), "*")
 		if use := c.record("use/1").Body.GetDataUse(); use.Recipients != nil || !use.GetNoRecipients() {
 			t.Errorf("after a cell that says none, the data use is %v", use)
@@ -102,41 +134,27 @@ func TestACellCountsAgainAfterItWasEmpty(t *testing.T) {
 	})
 }
 
-func TestAPlaceThatChangesAndSaysLessStaysOnItsList(t *testing.T) {
+func TestAPlaceThatChangesAndLosesAColumnKeepsItsValue(t *testing.T) {
 	testenv.Variant(t)
 	for column := 4; column < len(fullPlaces()[0]); column++ {
-		for _, isDropped := range []bool{true, false} {
-			bothWays(t, "cameras", fileOf(fullPlaces(), whole), func(t *testing.T, c *city) {
-				want := proto.CloneOf(c.record("dep/1").Body.GetDeployment())
-				want.Sites[0].Point.LatitudeE7 = new(int32(523715000))
-				file := fileOf(fullPlaces(), func(line int, row []string) []string {
-					if line == 1 {
-						row[0], row[column] = "52.3715", ""
-					}
-					if isDropped {
-						return slices.Delete(row, column, column+1)
-					}
-					return row
-				})
-				c.bring(file, "changed Market, High Street 1")
-				if got := c.record("dep/1").Body.GetDeployment(); !proto.Equal(got, want) {
-					t.Errorf("without %s the record is\n%v\nwant\n%v", fullPlaces()[0][column], got, want)
+		bothWays(t, "cameras", fileOf(fullPlaces(), whole), func(t *testing.T, c *city) {
+			want := proto.CloneOf(c.record("dep/1").Body.GetDeployment())
+			want.Sites[0].Point.LatitudeE7 = new(int32(523715000))
+			file := fileOf(fullPlaces(), func(line int, row []string) []string {
+				if line == 1 {
+					row[0] = "52.3715"
 				}
-				c.unchanged(file)
+				return slices.Delete(row, column, column+1)
 			})
-		}
+			c.bring(file, "changed Market, High Street 1")
+			if got := c.record("dep/1").Body.GetDeployment(); !proto.Equal(got, want) {
+				t.Errorf("without %s the record is\n%v\nwant\n%v", fullPlaces()[0][column], got, want)
+			}
+			c.unchanged(file)
+		})
 	}
 }
 
-func TestAnEmptiedCellOfOnePlaceShortensNoRetention(t *testing.T) {
-	file := lines(cameraHead+",Retention", "Market,52.371,4.891,30 days", "Station,52.372,4.892,90 days")
-	c := newCity(t)
-	c.opt.As = "cameras"
-	c.bring(file, "*")
-	for range 2 {
-		c.wantNotes(c.unchanged(replace(file, "90 days", "")), "emptied Camera system deployment.sites")
-	}
-}
 
 func TestAListKeepsTheColumnThatDividesIt(t *testing.T) {
 	file := lines(cameraHead+",Status", "Market,52.371,4.891,In use", "Station,52.372,4.892,Planned")
@@ -156,7 +174,7 @@ func TestTheSameListUnderAnotherNameWaits(t *testing.T) {
 			c.opt.IsAsGiven = true
 			c.opt.As = name
 			c.table = name
-			if out := c.choose(c.compare(more), update.Choices{Confirm: []string{update.All}}); out.New != nil {
+			if out := c.choose(c.compare(more), update.Choices{}); out.New != nil {
 				t.Fatalf("the list %s needs no yes of its own", name)
 			}
 
@@ -191,7 +209,7 @@ func TestANewNamePublishesNoWithheldPlaces(t *testing.T) {
 		c.table = c.opt.As
 		r := c.compare(cameras)
 		isWithheld := func(row update.Row) bool { return row.Doubt == update.MayBeWithheld }
-		if out := c.save(r, true, update.All); out.New != nil || !slices.ContainsFunc(r.Doubtful, isWithheld) {
+		if out := c.save(r, true); out.New != nil || !slices.ContainsFunc(r.Doubtful, isWithheld) {
 			t.Errorf("the list gives %d drafts and the doubts %+v, want it to wait", len(out.New), r.Doubtful)
 		}
 	})
@@ -220,7 +238,7 @@ func TestAPlaceThatStaysKeepsTheStartOfItsSystem(t *testing.T) {
 	file := lines(head, "Station,52.372,4.892,2014-11-20", "Park,52.374,4.894,2015-01-21", "Bridge,52.375,4.895,2016-02-22")
 	start := func() string { return c.record("dep/1").Body.GetDeployment().GetStartsOn() }
 	r := c.compare(file)
-	if c.accept(c.save(r, false, r.Doubtful[0].Key)); start() != "2013-09-17" || len(labels(c)) != 4 {
+	if c.accept(c.save(r, false)); start() != "2013-09-17" || len(labels(c)) != 4 {
 		t.Errorf("without a yes the system starts on %s, with the places %q", start(), labels(c))
 	}
 	if c.bring(file, "*"); start() != "2014-11-20" {
@@ -228,12 +246,3 @@ func TestAPlaceThatStaysKeepsTheStartOfItsSystem(t *testing.T) {
 	}
 }
 
-func TestAnEmptiedCellOfAPlaceIsToldWithItsLine(t *testing.T) {
-	c := newCity(t)
-	c.opt.As = "cameras"
-	file := fileOf(fullPlaces(), whole)
-	c.bring(file, "*")
-	if notes := c.unchanged(replace(file, ",180,", ",,")).Notes; len(notes) != 1 || notes[0].Line != 3 {
-		t.Errorf("the notes are %+v", notes)
-	}
-}

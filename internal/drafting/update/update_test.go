@@ -112,7 +112,7 @@ func TestAKeptRowIsNotShownAgain(t *testing.T) {
 	})
 }
 
-func TestOnlyAFilledCellTakesAValueAway(t *testing.T) {
+func TestACellTakesAValueAwayUnlessItsRecordNeedsIt(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
 		r := c.bring(replace(register, "30 days", "as the law says", "Pilot", "half way", "2024-03-15", "ask Legal"), "changed Permits", "changed Bins")
 		c.wantNotes(r)
@@ -126,7 +126,7 @@ func TestOnlyAFilledCellTakesAValueAway(t *testing.T) {
 			t.Errorf("the parties are %v, want the city alone", parties)
 		}
 		c.byHand("dep/2", declaration.Amend, nil)
-		c.wantNotes(c.unchanged(replace(register, "Acme", "none", "Predicts full bins.", "")), "emptied Bins deployment.summary")
+		c.wantNotes(c.unchanged(replace(register, "Acme", "none", "Predicts full bins.", "")), "needed Bins deployment.summary")
 	})
 }
 
@@ -141,7 +141,7 @@ func TestAnAnswerForAnEmptyCellStays(t *testing.T) {
 	c.unchanged(register)
 }
 
-func TestNothingIsWithdrawnOrReinstatedWithoutAYes(t *testing.T) {
+func TestOnlyWhatARunHasWithdrawnComesBackWithoutAYes(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
 		shorter := lines(head, bins, lights)
 		if out := c.save(c.compare(shorter), false); out.Changed != nil {
@@ -152,6 +152,14 @@ func TestNothingIsWithdrawnOrReinstatedWithoutAYes(t *testing.T) {
 		parts := []string{"dep/1", "use/1", "asm/1"}
 		if slices.ContainsFunc(parts, func(name string) bool { return !isWithdrawn(name) }) {
 			t.Error("the system was not withdrawn with its parts")
+		}
+		c.bring(register, "changed Permits")
+		if slices.ContainsFunc(parts, isWithdrawn) {
+			t.Error("the system has not come back with its parts")
+		}
+
+		for _, name := range slices.Backward(parts) {
+			c.byHand(name, declaration.Withdraw, nil)
 		}
 		c.wantNotes(c.unchanged(register), "withdrawn Permits")
 		c.accept(c.choose(c.compare(register), update.Choices{Reason: "It is back.", Yes: map[string]bool{"dep/1": true}}))
@@ -263,19 +271,16 @@ func TestAnErasedRecordIsNotPublishedAgain(t *testing.T) {
 	c.wantNoneKept("Lights", "lights", "A-3", "Acme")
 }
 
-func TestAnErasedRowWaitsUnderAnotherIDAndName(t *testing.T) {
-	for _, isAdopted := range []bool{false, true} {
+func TestAnErasedRowStaysOutUnderAnotherIDOrName(t *testing.T) {
+	for _, edit := range [][]string{{"A-3", "B-7"}, {"Lights", "Street lamps"}} {
 		c := newCity(t)
 		c.bring(register, "*")
 		c.revisions[c.record("dep/3").Statement.Subject][0].Body = nil
-		if isAdopted {
-			c.forget()
-		}
 		c.accept(c.save(c.compare(register), false))
 
-		r := c.compare(replace(register, "A-3", "B-7", "Lights", "Street lamps", "Dims", "Often dims"))
-		if out := c.save(r, false, update.All); out.New != nil {
-			t.Errorf("adopted: %v: the erased row is drafted again, while %+v wait", isAdopted, r.Doubtful)
+		r := c.compare(replace(register, append(edit, "Dims", "Often dims")...))
+		if out := c.save(r, false); out.New != nil {
+			t.Errorf("as %s, the erased row is drafted again, while %+v wait", edit[1], r.Doubtful)
 		}
 	}
 }
@@ -310,11 +315,7 @@ func TestAPlaceGoesOnlyWithAYes(t *testing.T) {
 		file := lines(cameraHead, "Market,52.371,4.891", "Station,52.372,4.892", "Park,52.374,4.894", "Bridge,52.375,4.895")
 		r := c.compare(file)
 		c.want(r, "missing Market", "missing Harbour", "new Bridge")
-		if out := c.save(r, false, update.All); out.Changed != nil {
-			t.Fatal("a new place that may be a missing one needs no yes of its own")
-		}
-		r = c.compare(file)
-		c.accept(c.save(r, false, r.Doubtful[0].Key))
+		c.accept(c.save(r, false))
 		if got := labels(c); !slices.Equal(got, []string{"Market", "Market", "Station", "Harbour", "Park", "Bridge"}) {
 			t.Errorf("without a yes the places are %q", got)
 		}

@@ -111,7 +111,9 @@ func TestARetentionGoesThroughItsModes(t *testing.T) {
 			c.bring(replace(uses, "1 year", step[0]), "changed Newsletter")
 			c.wantKept("use/2", step[1])
 		}
-		c.wantNotes(c.unchanged(replace(uses, "See the schedule", "")), "emptied Burials data_use.retention")
+		c.bring(replace(uses, "See the schedule", ""), "changed Burials")
+		c.wantKept("use/3", "")
+		c.bring(uses, "changed Burials")
 		c.wantNotes(c.unchanged(replace(uses, "Retention period", "Retention")))
 		c.bring(lines(usesHead, payroll, graves), "missing Newsletter")
 	})
@@ -203,15 +205,11 @@ func (c *city) asReleased(file []byte) {
 func TestAnAdoptionChangesNoRecordWithoutAYes(t *testing.T) {
 	c, file := newCity(t), replace(uses, "Borealis", `"Borealis, Cedar"`)
 	c.asReleased(file)
-	ofScript := c.log()
-	ofScript.HasPerson = false
-	r := c.compareWith(ofScript, file)
-	choices := update.Choices{Reason: "Review.", Confirm: []string{update.All}}
-	if out, err := r.Drafts(choices); err != nil || !r.IsAdoption || out.Changed != nil || len(r.Undecided(choices)) == 0 {
-		t.Fatalf("a script gets %+v and %v, and leaves %+v open", out, err, r.Undecided(choices))
+	r := c.compare(file)
+	if out, err := r.Drafts(update.Choices{Reason: "Review."}); err != nil || !r.IsAdoption || !out.Run.IsUnreviewed {
+		t.Fatalf("without a review, the adoption gives %+v and %v", out, err)
 	}
 
-	r = c.compare(file)
 	if out := c.choose(r, r.KeepAll()); out.Changed != nil {
 		t.Fatalf("keeping all records gives %d drafts", len(out.Changed))
 	}

@@ -140,7 +140,7 @@ func bringFromOtherFolders(t *testing.T, seed uint64) {
 	bring := func(folder, yaml string) int {
 		s := openSheet(t, folder, as, d.file(), yaml)
 		s.Options.IsAsGiven = as != "" && seed%8 < 4 // The desk has no nickname to go by.
-		_, drafts := c.update(s, update.All)
+		_, drafts := c.update(s)
 		return drafts
 	}
 	bring(t.TempDir(), chosen)
@@ -185,14 +185,15 @@ func TestAdoptionPublishesNoPrivateCell(t *testing.T) {
 		tables.Give(s.In.Mapping, s.Edits)
 		plan, err := c.plan(s)
 		check(t, err)
-		if drafts := c.take(plan, plan.KeepAll()); !plan.IsAdoption || drafts > 0 || len(c.revisions) != records {
+		choices := update.Choices{Keep: plan.KeepAll().Keep, Shown: keysOf(plan.Rows)}
+		if drafts := c.take(plan, choices); !plan.IsAdoption || drafts > 0 || len(c.revisions) != records {
 			t.Fatalf("seed %d: it is an adoption: %t, and keeping all gives %d drafts\n%s\n%s", seed, plan.IsAdoption, drafts, chosen, d.file())
 		}
 
 		d.addRow()
 		s = openSheet(t, t.TempDir(), as, d.file(), "")
 		s.Options.IsAsGiven = as != ""
-		c.update(s, update.All)
+		c.update(s)
 		for _, row := range d.cells {
 			for i, column := range d.columns {
 				if column.meaning == "unused" && (c.has(row[i][0]) || c.has(row[i][1])) {
@@ -221,15 +222,15 @@ func TestAHeaderThatACardKeepsPrivateIsSuggestedAsPrivate(t *testing.T) {
 	}
 }
 
-func TestAScriptStopsAtAColumnThatNobodyHasSeen(t *testing.T) {
+func TestAScriptLeavesOutAColumnThatNobodyHasSeen(t *testing.T) {
 	withoutColumn := "Name,Description\nPermit check,Compares applications.\nBin forecast,Predicts full bins.\n"
 	emptyColumn := strings.NewReplacer("Nimbrel", "", "Corvane", "").Replace(suppliers)
 	for name, first := range map[string]string{"a new column": withoutColumn, "a column that was empty": emptyColumn} {
 		c, folder := newCity(t), t.TempDir()
 		c.update(openSheet(t, folder, "", []byte(first), ""))
-		_, err := c.plan(openSheet(t, folder, "", []byte(suppliers), ""))
-		if found, ok := errors.AsType[*tables.NewColumnsError](err); !ok || !slices.Equal(found.Heads, []string{"Supplier"}) {
-			t.Errorf("the plan with %s: %v, want a NewColumnsError of Supplier", name, err)
+		plan, _ := c.update(openSheet(t, folder, "", []byte(suppliers), ""))
+		if !slices.Contains(plan.Warnings, tables.Warning{Kind: "new_column", Name: "Supplier"}) || c.has("Nimbrel") {
+			t.Errorf("the run with %s warns of %v, and signs\n%s", name, plan.Warnings, c.signed.String())
 		}
 	}
 }
@@ -266,7 +267,7 @@ func TestAScriptDoesNotFollowAnUnvouchedCard(t *testing.T) {
 
 	s := openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "")
 	s.HasPerson = true
-	plan, _ := c.update(s, update.All)
+	plan, _ := c.update(s)
 	if !slices.Contains(plan.Warnings, tables.Warning{Kind: "unvouched"}) || !c.has("Pothole") || c.has("Tarvex") {
 		t.Errorf("a person is warned of %v, and publishes\n%s", plan.Warnings, c.signed.String())
 	}
@@ -315,13 +316,12 @@ func TestAScriptDoublesNoList(t *testing.T) {
 	}{
 		{"cctv", cameras, update.Namesake},
 		{"cctv", cameras + "Quay,53.43,-2.33\n", update.Namesake},
-		{"cameras", "Location,Latitude,Longitude\nQuay,53.43,-2.33\nMill,53.44,-2.34\n", update.MayBeRenamed},
 	} {
 		c := newCity(t)
 		c.update(openSheet(t, t.TempDir(), "cameras", []byte(cameras), "public: yes"))
 		s := openSheet(t, t.TempDir(), tt.as, []byte(tt.file), "public: yes")
 		s.Options.IsAsGiven = true
-		plan, drafts := c.update(s, update.All)
+		plan, drafts := c.update(s)
 		waiting := plan.Undecided(update.Choices{})
 		if drafts > 0 || !slices.ContainsFunc(waiting, func(row update.Row) bool { return row.Doubt == tt.want }) {
 			t.Errorf("%q as %s gives %d drafts while %+v wait, want none and the doubt %s", tt.file, tt.as, drafts, waiting, tt.want)

@@ -17,7 +17,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -154,7 +153,7 @@ func TestTruthfulAnswersPublishExactlyTheChosenCells(t *testing.T) {
 		next := slices.Concat([]string{"Newcomer"}, make([]string, own-1), lines[1][own:])
 		next[own+r.IntN(3)] = "unheard of"
 		later := openSheet(t, t.TempDir(), as, csvOf(t, append(lines, next)), "")
-		_, drafts := c.update(later, update.All)
+		_, drafts := c.update(later)
 		got := c.signed.String()
 		if open := later.Assumed(); open != nil || drafts > 0 || c.has("Newcomer") || c.has("qzv5") {
 			t.Fatalf("seed %d: it asks %v, makes %d drafts, and gives\n%s", seed, open, drafts, got)
@@ -192,7 +191,7 @@ func TestAnAnswerOutlastsOtherMappingsAndItsColumn(t *testing.T) {
 	const file = "Name,Description,Supplier,Grade\nBins,Plans rounds.,Acme,A\nWatcher,Films.,Acme,B\n"
 	c := newCity(t)
 	c.update(openSheet(t, t.TempDir(), "", []byte(file), "public: {column: Grade, yes: A, no: B}"))
-	c.update(openSheet(t, t.TempDir(), "", []byte(file+"Listener,Records.,Acme,B\n"), "columns: {Name: name, Description: summary, Supplier: vendor}"), update.All)
+	c.update(openSheet(t, t.TempDir(), "", []byte(file+"Listener,Records.,Acme,B\n"), "columns: {Name: name, Description: summary, Supplier: vendor}"))
 	if !c.has("Bins") || c.has("Watcher") || c.has("Listener") {
 		t.Errorf("a mapping that is silent on the rows gives %s", c.signed.String())
 	}
@@ -215,7 +214,7 @@ func TestAYesUnderAnUnknownHeadIsNoLeaveToPublish(t *testing.T) {
 	told := strings.Replace(bare, "publish", "{to: publish, values: {No: keep, Yes: leave_out}}", 1)
 	c := newCity(t)
 	c.update(openSheet(t, folder, "", file, told))
-	c.update(openSheet(t, t.TempDir(), "", append(file, "Lights,No\nListener,Yes\n"...), bare), update.All)
+	c.update(openSheet(t, t.TempDir(), "", append(file, "Lights,No\nListener,Yes\n"...), bare))
 	if c.has("Watcher") || c.has("Listener") || !c.has("Bins") || !c.has("Lights") {
 		t.Errorf("the card's reading gives %s", c.signed.String())
 	}

@@ -23,7 +23,7 @@ func TestAdoptionTrustsNoUnsignedImport(t *testing.T) {
 
 		s := openSheet(t, hers, "", []byte(file), "")
 		s.HasPerson = true
-		if plan, _ := c.update(s, update.All); !plan.IsAdoption || len(c.revisions) != 2 || c.has("Geheim") || c.has("Nimbrel") {
+		if plan, _ := c.update(s); !plan.IsAdoption || len(c.revisions) != 2 || c.has("Geheim") || c.has("Nimbrel") {
 			t.Errorf("after an unsigned import of %s, it is an adoption: %t, and this is signed:\n%s", rows, plan.IsAdoption, c.signed.String())
 		}
 	}
@@ -52,7 +52,7 @@ func TestADeclinedRowIsKnownByItsTranslatedName(t *testing.T) {
 	check(t, err)
 	c.take(plan, update.Choices{Shown: keysOf(plan.Rows)})
 
-	c.update(openSheet(t, t.TempDir(), "", []byte("Naam\nOpvang\nHuur\n"), "table: Dutch\npublic: yes\nrows: services\ncolumns: {Naam: name}"), update.All)
+	c.update(openSheet(t, t.TempDir(), "", []byte("Naam\nOpvang\nHuur\n"), "table: Dutch\npublic: yes\nrows: services\ncolumns: {Naam: name}"))
 	if !c.has("Huur") || c.has("Opvang") {
 		t.Errorf("want the new row without the declined one:\n%s", c.signed.String())
 	}

@@ -76,10 +76,14 @@ func answersHold(n *thawed) {
 	size := n.head("/log/checkpoint").Size
 	n.adoptsOnce("gates.csv", "--mapping ./gates.mapping.yaml")
 
-	// The desk shows the officer's answers once, and she changes none of them.
+	// Without a card, the desk shows the officer's answers once, and she changes none of them.
 	const moreLocks = locksTable + "Lock lamp,Lights the lock.,nem\nLock drone,Flies over the lock.,igen\n"
 	desk, stop := n.openDesk("./" + office)
-	contains(t, textOf(bring(t, desk, "locks.csv", locksTable).press("Continue", nil).doc), "This file changes nothing")
+	same := bring(t, desk, "locks.csv", locksTable)
+	if !n.hasCards() {
+		same = same.press("Continue", nil)
+	}
+	contains(t, textOf(same.doc), "This file changes nothing")
 	page := textOf(bring(t, desk, "locks.csv", moreLocks).doc)
 	stop()
 	if contains(t, page, "Lock lamp"); strings.Contains(page, "May all these rows be public?") || strings.Contains(page, adoptionWarning) {

@@ -93,7 +93,7 @@ func freezeStores(t *testing.T) {
 	grown := playGrown(t, a, want.Nodes)
 	scored := playScored(t, a, want.Nodes)
 	held := playHeld(t, a)
-	stopped := playStopped(t, a)
+	stopped, carded := playStopped(t, a), playCarded(t, a)
 	saved, certified := playSaved(t, a), playCertified(t, a)
 	for _, m := range []*member{saved, certified} {
 		want.Nodes[m.id] = frozenNode{URL: m.url}
@@ -122,18 +122,18 @@ func freezeStores(t *testing.T) {
 	for _, m := range a.all[:3] {
 		want.Nodes[m.id] = recordNode(t, m, origins)
 	}
-	for _, m := range []*member{observer, tables, held, stopped} {
+	for _, m := range []*member{observer, tables, held, stopped, carded} {
 		want.Nodes[m.id] = recordNode(t, m, nil)
 	}
-	for _, m := range []*member{observer, tables, held, stopped, s.city, s.secretariat, inStore} {
+	for _, m := range []*member{observer, tables, held, stopped, carded, s.city, s.secretariat, inStore} {
 		m.stop()
 	}
 	settings := strings.ReplaceAll(string(read(t, observer.file("observe.yaml"))), observer.dir+"/", "")
 	noError(t, os.WriteFile(observer.file("observe.yaml"), []byte(settings), 0o600))
-	for _, m := range []*member{observer, tables, held, stopped, hosted} {
+	for _, m := range []*member{observer, tables, held, stopped, carded, hosted} {
 		keep(m, ".")
 	}
-	keep(saved, "saved", "sheet.txt", hostedID+"/apples.receipt", "dossier.html", "root.json")
+	keep(saved, "saved", "sheet.txt", hostedID, "dossier.html", "root.json")
 	keep(certified, "saved", "sheet.txt", "certificate.pem")
 	keep(pilot, "pilot", hostedID, "older", "monitor", "memory", "position.json", "dossier.html")
 	keep(restored, "pilot", hostedID, "saved", "keys.tar", "dossier.html", "desks", "desks.zip", "link.txt", followerID)

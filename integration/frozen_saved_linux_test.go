@@ -39,7 +39,7 @@ func (p *pilotServer) foundWithBackup(flags ...string) {
 	noError(p.t, os.WriteFile(sheet, bytes.ReplaceAll(read(p.t, sheet), []byte(p.home+"/"), nil), 0o600))
 }
 
-// playSaved leaves the backup of a pilot in which a city has erased a text and made a dossier, and
+// playSaved leaves the backup of a pilot in which a city has erased a text, published tables and made a dossier, and
 // another has a draft at a served desk.
 func playSaved(t *testing.T, a *alliance) *member {
 	m, p := housePilot(t, a, savedID)
@@ -52,6 +52,7 @@ func playSaved(t *testing.T, a *alliance) *member {
 	c := newClerk(t, a.programs, town.dir)
 	c.saves(p.root, "root.json")
 	c.must(0, "cityproof erase not/2 --ground personal_data --authority Council --reason Private. --key officer.key --yes --final")
+	playPilotsCards(c)
 	c.must(0, "cityproof dossier "+hostedID+"/not/1 --last-word --out ../dossier.html")
 	copyAll(t, p.root, m.file("root.json"))
 

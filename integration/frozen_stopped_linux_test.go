@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// stoppedID is a lone city whose stop list has an entry of every kind.
+// stoppedID is a lone city whose stop list has an entry of every kind. Since 0.9.0, its cards have the rows and values instead.
 const stoppedID = "nl-hekwerk"
 
 // A mapping of the command keeps the column Remarks private, and each row with "igen".
@@ -86,7 +86,7 @@ func playStopped(t *testing.T, a *alliance) *member {
 	c.must(0, "cityproof erase --forget not/3 --yes")
 
 	listed := c.must(0, "cityproof erase --forget --json")
-	contains(t, listed, `"words"`, `"record"`, `"row"`, `"ruled_row"`, `"value"`)
+	contains(t, listed, `"words"`, `"record"`)
 	c.write("stop-list.json", listed)
 
 	return m
@@ -118,10 +118,12 @@ func stopListHolds(n *thawed, lostCopy string) {
 	noError(t, os.WriteFile(n.file("erased.yaml"), []byte(notice("We have heard "+erasedName+".")), 0o600))
 	contains(t, n.cityproof(1, "publish ./erased.yaml --yes"+office), "--allow-erased")
 
-	// The officer has deleted the entry of this name.
+	// The officer has deleted the entry of this name. Only since 0.9.0 does the list remember that she has.
 	noError(t, os.WriteFile(n.file("forgotten.yaml"), []byte(notice("We have heard Fenna Oosterhout.")), 0o600))
-	contains(t, n.cityproof(2, "publish ./forgotten.yaml --yes"+office), "erased from not/3,")
-	n.waiveErasures()
+	if !n.hasCards() {
+		contains(t, n.cityproof(2, "publish ./forgotten.yaml --yes"+office), "erased from not/3,")
+		n.waiveErasures()
+	}
 	n.cityproof(0, "publish ./forgotten.yaml --yes"+office)
 }
 

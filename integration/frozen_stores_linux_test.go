@@ -32,12 +32,18 @@ func TestFrozenStores(t *testing.T) {
 	}
 	// An update saves its receipts in the current folder, which may change only while no other test runs.
 	for _, dir := range frozenParts(t, "stores") {
-		if hasFolder(t, dir, heldID) {
+		hasCards := hasFolder(t, dir, cardedID) // Then no table is adopted.
+		if hasFolder(t, dir, heldID) && !hasCards {
 			t.Run(filepath.Base(filepath.Dir(dir))+"/held", func(t *testing.T) { heldRowsStayPrivate(thawNode(t, dir, heldID)) })
 		}
 		if hasFolder(t, dir, stoppedID) {
 			t.Run(filepath.Base(filepath.Dir(dir))+"/decisions", func(t *testing.T) { decisionsHold(thawNode(t, dir, stoppedID)) })
+		}
+		if hasFolder(t, dir, stoppedID) && !hasCards {
 			t.Run(filepath.Base(filepath.Dir(dir))+"/differences", func(t *testing.T) { scriptAdoptsNoDifference(thawNode(t, dir, stoppedID)) })
+		}
+		if hasCards {
+			t.Run(filepath.Base(filepath.Dir(dir))+"/cards", func(t *testing.T) { cardsHold(t, dir) })
 		}
 	}
 	t.Parallel()
@@ -68,6 +74,9 @@ func TestFrozenStores(t *testing.T) {
 			if hasFolder(t, dir, savedID) {
 				t.Run("sheet", func(t *testing.T) { sheetRestores(thawNode(t, dir, savedID)) })
 				t.Run("certificate", func(t *testing.T) { certificateComesBack(thawNode(t, dir, certifiedID)) })
+			}
+			if hasFolder(t, dir, cardedID) { // Earlier releases wrote no cover.
+				t.Run("covers", func(t *testing.T) { coversHold(thawNode(t, dir, city)) })
 			}
 			if hasFolder(t, dir, stoppedID) {
 				t.Run("stop list in the tray", func(t *testing.T) { stopListHolds(thawNode(t, dir, stoppedID), ".cityproof-stop-list-"+stoppedID) })
@@ -222,6 +231,15 @@ func cityGoesOn(n *thawed) {
 		payload, _, _ := bytes.Cut(signed.Envelope, []byte(`"signatures"`))
 		if !bytes.HasPrefix(got.Statement, payload) || !bytes.Equal(got.Body, signed.Body) {
 			t.Errorf("%s.pending holds\n%s\nbut the log has\n%s", name, signed.Envelope, got.Statement)
+		}
+	}
+}
+
+// coversHold wants the page of each dossier and saved proof to be a cover that today's code knows.
+func coversHold(n *thawed) {
+	for _, file := range n.want.Dossiers {
+		if verdict := n.cityproof(0, "verify ./desk/"+file+" --root ./node/root.json --json"); strings.Contains(verdict, `"unproved_page"`) {
+			n.t.Errorf("the page of %s is called unproved:\n%s", file, verdict)
 		}
 	}
 }

@@ -70,6 +70,9 @@ func answerPublic(mapping, answer string) string {
 // adoptionWarning is said of a table whose published records have no card.
 const adoptionWarning = "These rows are published already"
 
+// hasCards reports whether the release has kept a card for each table, so that none is adopted.
+func (n *thawed) hasCards() bool { return n.want.Nodes[cardedID].URL != "" }
+
 // newWorkspace makes a folder with none of the officer's files but cityproof.yaml.
 func (n *thawed) newWorkspace(name string) {
 	noError(n.t, os.Mkdir(n.file(name), 0o700))
@@ -77,7 +80,7 @@ func (n *thawed) newWorkspace(name string) {
 }
 
 // adoptsOnce has a script bring a table as the release left it, and then again from a new folder
-// without a mapping or a name. Only the first run may be an adoption, and neither may publish.
+// without a mapping or a name. Only the first run of a table without a card is an adoption, and neither may publish.
 func (n *thawed) adoptsOnce(table, flags string) {
 	const update = " --update --yes --key ./officer.key --trust ./node/trust.json"
 	t := n.t
@@ -85,7 +88,10 @@ func (n *thawed) adoptsOnce(table, flags string) {
 	size := n.head("/log/checkpoint").Size
 
 	first := n.cityproof(0, "import table ./"+table+update+" --workspace ./cityproof.yaml "+flags)
-	contains(t, first, adoptionWarning, "Nothing to publish.")
+	contains(t, first, "Nothing to publish.")
+	if isAdopted := strings.Contains(first, adoptionWarning); isAdopted == n.hasCards() {
+		t.Errorf("the adoption of %s is %v, want %v:\n%s", table, isAdopted, !isAdopted, first)
+	}
 
 	folder := "after-" + table
 	n.newWorkspace(folder)
@@ -109,11 +115,13 @@ func tablesGoOn(n *thawed) {
 	n.awaitReady()
 	before := n.head("/log/checkpoint").Size
 
-	// Nobody has answered under public in the release's mapping, so the script needs the upgrade step.
-	refusal := n.cityproof(2, "import table ./systems.csv --mapping ./systems.mapping.yaml --update --yes --key ./officer.key"+office)
-	contains(t, refusal, "nobody has said which rows of the table may be public")
-	decided := answerPublic(string(read(t, n.file("systems.mapping.yaml"))), "ask")
-	noError(t, os.WriteFile(n.file("systems.mapping.yaml"), []byte(decided), 0o600))
+	if !n.hasCards() {
+		// Nobody has answered under public in the release's mapping, so the script needs the upgrade step.
+		refusal := n.cityproof(2, "import table ./systems.csv --mapping ./systems.mapping.yaml --update --yes --key ./officer.key"+office)
+		contains(t, refusal, "nobody has said which rows of the table may be public")
+		decided := answerPublic(string(read(t, n.file("systems.mapping.yaml"))), "ask")
+		noError(t, os.WriteFile(n.file("systems.mapping.yaml"), []byte(decided), 0o600))
+	}
 	n.adoptsOnce("systems.csv", "--mapping ./systems.mapping.yaml")
 
 	n.cityproof(0, "filing gdpr-30 --drafts --out ./filing.html"+office)
@@ -121,9 +129,12 @@ func tablesGoOn(n *thawed) {
 
 	desk, stop := n.openDesk("./ --key ./officer.key" + office)
 	defer stop()
-	columns := bring(t, desk, "activities.csv", activitiesTable)
-	contains(t, textOf(columns.doc), adoptionWarning)
-	for _, shown := range []deskPage{columns.press("Continue", nil), bring(t, desk, "activities.csv", activitiesTable)} {
+	first := bring(t, desk, "activities.csv", activitiesTable)
+	if !n.hasCards() {
+		contains(t, textOf(first.doc), adoptionWarning)
+		first = first.press("Continue", nil)
+	}
+	for _, shown := range []deskPage{first, bring(t, desk, "activities.csv", activitiesTable)} {
 		// No row has changed. A release before schema 5 kept no words, so those of one cell are offered.
 		page := textOf(shown.doc)
 		if !strings.Contains(page, "This file changes nothing") {

@@ -54,7 +54,12 @@ func TestGuidesOfALoneCity(t *testing.T) {
 	r := newGuideReader(t)
 	r.swap("localhost:8080", "localhost:"+strconv.Itoa(localPorts(t, 1)))
 	r.swap("https://data.example/ai-inventory.csv", "ai-inventory.csv")
-	r.follow(typedGuides.lone, map[string]string{
+	portal, addCamera := newPortal(t)
+	r.swap("https://data.example/traffic.csv", portal+"/traffic.csv")
+	afterJob := slices.Index(typedGuides.lone, "docs/keeping-current.md") + 1
+	r.follow(typedGuides.lone[:afterJob], nil)
+	r.runTimers(addCamera)
+	r.follow(typedGuides.lone[afterJob:], map[string]string{
 		"docs/desk.md": "mkdir officer && cp cityproof.yaml node/trust.json officer && cd officer",
 		"docs/observing.md": `cd .. && mkdir -p settings/cityproof
 			cp node/trust.json settings/cityproof && cp officer-1.key settings/cityproof/publisher.key
@@ -122,6 +127,7 @@ type guideReader struct {
 // placeholders are the words of a guide that stand for something that an earlier command printed.
 var placeholders = map[string]*regexp.Regexp{
 	"NUMBER":     regexp.MustCompile(`\b\d{5}(?:[- ]\d{5}){5}\b`),
+	"CODE":       regexp.MustCompile(`\b[0-9a-f]{16}\b`),
 	"INVITATION": regexp.MustCompile(`http\S+/#\w+`),
 }
 

@@ -55,7 +55,7 @@ var notRun = map[string]int{
 // typedGuides lists the guides whose blocks are run. The guides of one group build on each other.
 var typedGuides = struct{ demo, lone, alliance, few, pilot, developer []string }{
 	demo:      []string{"README.md", "docs/journalist.md", "docs/queries.md"},
-	lone:      []string{"docs/operator.md", "docs/officer.md", "docs/importing.md", "docs/desk.md", "docs/observing.md", "docs/running.md", "docs/damaged-data.md"},
+	lone:      []string{"docs/operator.md", "docs/officer.md", "docs/importing.md", "docs/keeping-current.md", "docs/desk.md", "docs/observing.md", "docs/running.md", "docs/damaged-data.md"},
 	alliance:  []string{"docs/alliance.md", "docs/joining.md", "docs/keys.md"},
 	pilot:     []string{"docs/secretariat.md", "docs/inviting.md", "docs/served-desks.md", "docs/backups.md"},
 	developer: []string{"docs/developer.md"},

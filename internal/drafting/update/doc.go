@@ -3,7 +3,8 @@
 //
 //	err := update.Link(log)
 //	result, err := update.Compare(in, opt, log, memory)
-//	// Show result.Rows, ask for a reason, and ask about result.Doubtful and each missing row.
+//	review, err := result.Review(language, choices)
+//	// Show the review unless result.WhyReview(choices) is empty, and ask for ticks and a reason.
 //	outcome, err := result.Drafts(choices)
 //	outcome.Conclude(name, isNamed, decisions)
 //	err = outcome.NoteDrafted()
@@ -18,7 +19,7 @@
 //
 // A [Card] has what a town has decided about one table: its mapping, its records and its declined
 // rows. A [Run] is what one reading of the table adds to that. CARD.md has the format of both.
-// The [MemoryFile] has only the rows for filings, the folder's noes with what it has seen hidden, and what releases up
+// The [MemoryFile] has only the rows for filings, the folder's noes, and what releases up
 // to 0.8.0 noted.
 //
 // # Three sides
@@ -38,11 +39,13 @@
 // # Invariants
 //
 //   - A file that is brought twice gives no draft the second time.
-//   - Nothing is withdrawn, reinstated or taken off a list of places without a yes.
+//   - A [Review] has every value that the drafts add or remove. The drafts of a run that needs one are marked
+//     as unreviewed until the choices say that it was read.
+//   - Only a whole public file withdraws without a yes, and only what a run has withdrawn comes back without one.
 //   - A row with a [Doubt] gets into no draft until the choices settle that doubt.
 //   - No private row gets into a draft that is signed, and no declined or erased one without a yes of its own.
 //   - No cell replaces a field from which words were erased, with or without a yes.
-//   - Neither an empty cell nor a lost column takes a value away.
+//   - An emptied cell takes its value away, and a lost column does not.
 //   - A changed cell that is not understood replaces its old code by its words. If the record needs a
 //     code, the change waits.
 //   - The cell of a withheld or corrected field is not restored.

@@ -77,7 +77,10 @@ const (
 // mustStay matches the paths of the stop list, of cards and of an alliance's roots. They have no text of a
 // record, although a short phrase may stand in their fingerprints and keys by chance.
 var mustStay = lazy.Regexp(`(^|/)(` + regexp.QuoteMeta(workspace.StopListPrefix) + `|` + regexp.QuoteMeta(workspace.CardsPrefix) +
-	`|root(\.\d+)?\.json$|table-[0-9a-f]+\.card$)`)
+	`|root(\.\d+)?\.json$)`)
+
+// ofRun matches the file of a table's run. Only its second line, with the margins of unsigned rows, has texts.
+var ofRun = lazy.Regexp(`(^|/)table-[0-9a-f]+\.card$`)
 
 // Search returns the files in and below a folder that have a trace, with "/" in their paths. It reads
 // texts, receipts and the parts of zipped documents such as workbooks, and passes over a node's own
@@ -102,7 +105,10 @@ func (t Traces) Search(folder workspace.Folder) (files []string, isWhole bool) {
 		case d.Type().IsRegular() && !mustStay.MatchString(name):
 			content, err := folder.ReadFile(name)
 			isWhole = isWhole && err == nil
-			if (s.inText(name) || s.inFile(content)) && !withholding.IsSecretFile(content) {
+			if ofRun.MatchString(name) {
+				_, content, _ = bytes.Cut(content, []byte("\n"))
+			}
+			if (!ofRun.MatchString(name) && s.inText(name) || s.inFile(content)) && !withholding.IsSecretFile(content) {
 				files = append(files, name)
 			}
 		}

@@ -13,7 +13,10 @@ import (
 func TestADescriptionContinuesARecordUnderAnotherID(t *testing.T) {
 	bothWays(t, "", register, func(t *testing.T, c *city) {
 		next := replace(register, "A-2,Bins", "B-7,Waste forecast", "Pilot,Borealis,1 year", "In use,Cirrus,2 years")
-		c.bring(next, "changed Bins")
+		r := c.bring(next, "changed Bins")
+		if !r.Continues("new/waste-forecast", "dep/2") || r.Continues("new/waste-forecast", "dep/1") {
+			t.Error("an officer may say that the row continues dep/2, and no other record")
+		}
 		c.unchanged(next)
 	})
 }

@@ -36,6 +36,13 @@ func (s *said) mayBe(r *Record) bool {
 	return s.kind() == r.Statement.Subject.Kind
 }
 
+// Continues reports whether the row that would have a key if it were new is paired with a record.
+func (r *Result) Continues(key, subject string) bool {
+	return slices.ContainsFunc(r.c.pairs, func(p *pair) bool {
+		return p.candidate != nil && p.record.Key() == subject && p.system != nil && key == "new/"+p.system.Drafts[0].Nickname()
+	})
+}
+
 // Unpaired returns the standing records that no row has, each with its key, name and subject. Those
 // of this table come first. It is nil for a list of places, whose rows are no records.
 func (r *Result) Unpaired() []Row {

@@ -28,6 +28,8 @@ func (p *Plan) Rename(pairs ...string) error {
 		switch {
 		case !hasBoth:
 			return fmt.Errorf("%q is not of the form KEY=RECORD, such as new/permit-check=dep/7", pair)
+		case p.Continues(key, subject): // The pairing has found that by itself.
+			continue
 		case row < 0:
 			return fmt.Errorf("no new row has the key %q", key)
 		case p.Rows[row].IsPlace:

@@ -80,11 +80,11 @@ func TestANamesakeOfAnotherOfficeIsAnotherRecord(t *testing.T) {
 
 func TestASharedIDOrLabelMovesNoPlace(t *testing.T) {
 	const last = "2,Station Square,52.3790,4.9005"
-	cameras := lines("Camera ID,Location,Latitude,Longitude",
+	junctions := lines("Camera ID,Location,Latitude,Longitude",
 		"1,Mill Cross,52.3701,4.8801", "2,Mill Cross,52.3702,4.8803",
 		"1,Harbour Gate,52.3801,4.9101", "7,Harbour Gate,52.3803,4.9102",
 		"1,Station Square,52.3789,4.9003", last)
-	bothWays(t, "cams", cameras, func(t *testing.T, c *city) {
+	bothWays(t, "cams", junctions, func(t *testing.T, c *city) {
 		wantStates := func(file []byte, want ...update.State) {
 			t.Helper()
 			var got []update.State
@@ -95,9 +95,9 @@ func TestASharedIDOrLabelMovesNoPlace(t *testing.T) {
 				t.Errorf("the rows are %v, want %v, for\n%s", got, want, file)
 			}
 		}
-		wantStates(replace(cameras, last, "2,Willow School,52.4102,4.9307"), update.Missing, update.New)
-		wantStates(replace(cameras, last, "9,Station Square,52.4102,4.9307"), update.Missing, update.New)
-		wantStates(replace(cameras, last, "2,Station Square,52.3791,4.9006"), update.Changed)
-		wantStates(replace(cameras, "7,Harbour Gate,52.3803", "7,Willow School,52.4102"), update.Changed)
+		wantStates(replace(junctions, last, "2,Willow School,52.4102,4.9307"), update.Missing, update.New)
+		wantStates(replace(junctions, last, "9,Station Square,52.4102,4.9307"), update.Missing, update.New)
+		wantStates(replace(junctions, last, "2,Station Square,52.3791,4.9006"), update.Changed)
+		wantStates(replace(junctions, "7,Harbour Gate,52.3803", "7,Willow School,52.4102"), update.Changed)
 	})
 }

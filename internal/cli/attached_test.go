@@ -37,6 +37,7 @@ func TestAnAttachedTableWithPrivatePartsNeedsAYes(t *testing.T) {
 			if c.yaml == "" {
 				c.yaml = "sites: {label: Market}\n"
 			}
+			write(t, ".", "places.mapping.yaml", []byte("public: yes\n"))
 			record := write(t, ".", "cameras.yaml", []byte(camerasWith(c.yaml+"attachments: "+c.file)))
 
 			r := f.sign("publish", record)
@@ -48,7 +49,13 @@ func TestAnAttachedTableWithPrivatePartsNeedsAYes(t *testing.T) {
 				t.Fatalf("want it held because it %s: %+v", c.why, r)
 			}
 			f.wantRecords(2)
-			f.sign("publish", record, "--allow-erased").exit(t, 0)
+			if r := f.sign("publish", record, "--allow-erased"); r.code != 2 {
+				t.Fatalf("--allow-erased frees it: %+v", r)
+			}
+			want := map[bool]int{true: 2}[c.why == "has hidden rows"] // Nothing frees those.
+			if r := f.sign("publish", record, "--confirm", c.file); r.code != want {
+				t.Errorf("with its name after --confirm: %+v, want exit code %d", r, want)
+			}
 		})
 	}
 }
@@ -73,6 +80,6 @@ func TestAnAttachedTableOfAnImportsDraftNeedsAYes(t *testing.T) {
 		t.Fatalf("want it held: %+v", r)
 	}
 	f.wantRecords(2)
-	f.sign("publish", file, "--allow-erased").exit(t, 0)
+	f.sign("publish", file, "--confirm", "all.csv").exit(t, 0)
 	f.wantRecords(3)
 }

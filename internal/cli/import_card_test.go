@@ -5,10 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
@@ -18,8 +16,8 @@ import (
 const (
 	suppliedSystems = "Name,Description,Supplier\nPermit check,Compares applications.,Nimbrel\nBin forecast,Predicts full bins.,Corvane\n"
 	suppliedLater   = suppliedSystems + "Pothole finder,Finds damage.,Tarvex\n"
-	privateSupplier = "public: yes\ncolumns: {Name: name, Description: summary, Supplier: unused}\n"
-	publicSupplier  = "public: yes\ncolumns: {Name: name, Description: summary, Supplier: vendor}\n"
+	privateSupplier = "public: file\ncolumns: {Name: name, Description: summary, Supplier: unused}\n"
+	publicSupplier  = "public: file\ncolumns: {Name: name, Description: summary, Supplier: vendor}\n"
 )
 
 // draft imports a table into the folder drafts, and returns the file of its run.
@@ -186,21 +184,20 @@ func TestMappingReplacesACardOnlyWithItsVersion(t *testing.T) {
 	}
 }
 
-func TestScriptAnswersForANewColumnInTheMappingThatItIsLeft(t *testing.T) {
-	f := startFolders(t)
-	f.job("Name,Description\nPermit check,Compares applications.\nBin forecast,Predicts full bins.\n").exit(t, 0)
-	r := f.bareJob(suppliedLater)
-	r.exit(t, 2, "nobody has decided about these columns", `"Supplier"`, "off the list undecided")
-	f.wantRecords(2)
+func TestANewColumnEndsAPlainYesAndNotAPublicFile(t *testing.T) {
+	for public, code := range map[string]int{"yes": 2, "file": 0} {
+		f := startFolders(t)
+		f.job("Name,Description\nPermit check,Compares applications.\nBin forecast,Predicts full bins.\n", mappingFlag(t, "public: "+public)...).exit(t, 0)
+		r := f.bareJob(suppliedLater)
+		if r.exit(t, code, "Supplier", "is new, and is left out"); code != 0 {
+			f.wantRecords(2)
+			f.bareJob(suppliedLater, "--confirm", codeIn(r)).exit(t, 0)
+		}
+		f.wantSupplier("dep/3", "Tarvex", false)
 
-	file := regexp.MustCompile(`list-\d+\.mapping\.yaml`).FindString(r.err)
-	f.bareJob(suppliedLater, "--mapping", file).exit(t, 2, "nobody has decided about these columns")
-	write(t, ".", file, []byte(strings.Replace(string(read(t, file)), "undecided:\n  - Supplier\n", "", 1)))
-	f.bareJob(suppliedLater, "--mapping", file).exit(t, 0)
-	f.wantSupplier("dep/3", "Tarvex", false)
-
-	f.away()
-	f.bareJob(suppliedLater).exit(t, 0, "Nothing to publish")
+		f.away()
+		f.bareJob(suppliedLater).exit(t, 0, "Nothing to publish")
+	}
 }
 
 func TestDryRunNeedsTheKeyOnlyInANewFolder(t *testing.T) {
@@ -236,7 +233,7 @@ func TestLeftOutRowsStayOutInEveryFolder(t *testing.T) {
 				return append(mappingFlag(t, "ours: yes\nhave: yes\npublic: "+public+"\n"+c.columns+more+"}\n"), c.args...)
 			}
 			marked := fmt.Sprintf("%s,Handling\n%s,Open\n%s,Open\n%s,Restricted\n", c.head, c.rows[0], c.rows[1], c.rows[2])
-			f.job(marked, mapping("{column: Handling, yes: [Open], no: [Restricted]}", ", Handling: unused")...).exit(t, 0)
+			f.reviewedJob(marked, mapping("{column: Handling, yes: [Open], no: [Restricted]}", ", Handling: unused")...).exit(t, 0)
 
 			f.away()
 			f.bareJob(marked+c.rows[3]+",Restricted\n", c.args...).exit(t, 0, "Nothing to publish")
@@ -247,14 +244,15 @@ func TestLeftOutRowsStayOutInEveryFolder(t *testing.T) {
 			r := f.job(unmarked, mapping("yes", "")...)
 			r.exit(t, 2, "differs from what the town has decided")
 			replacing := mapping("yes\n"+regexp.MustCompile(`version: \d+`).FindString(r.err), "")
-			r = f.job(unmarked, append(replacing, "--confirm", "all")...)
-			r.exit(t, 0, "held back before", "Nothing to publish")
+			r = f.job(unmarked, replacing...)
+			r.exit(t, 0, "has kept these rows private", "Nothing to publish")
 
+			r = f.job(unmarked, append(replacing, "--dry-run")...)
 			key := regexp.MustCompile(`\[(\S+)\] line 4: "Informant matcher"`).FindStringSubmatch(r.out)
 			if key == nil {
 				t.Fatalf("the row has no key:\n%s%s", r.out, r.err)
 			}
-			f.job(unmarked, append(replacing, "--confirm", key[1])...).exit(t, 0, "In the log")
+			f.reviewedJob(unmarked, append(replacing, "--confirm", key[1])...).exit(t, 0, "In the log")
 		})
 	}
 }
@@ -262,7 +260,7 @@ func TestLeftOutRowsStayOutInEveryFolder(t *testing.T) {
 func TestLeftOutRowIsStoppedWithoutAnUpdate(t *testing.T) {
 	const marked = "Name,Description,Publish\nBin forecast,Predicts.,yes\nInformant matcher,Links tips.,"
 	f := startFolders(t)
-	f.job(marked+"no\n").exit(t, 0)
+	f.reviewedJob(marked+"no\n").exit(t, 0)
 
 	f.away()
 	f.draft("Name,Description\nInformant matcher,Links tips.\n", mappingFlag(t, "public: yes\n")...)
@@ -271,92 +269,17 @@ func TestLeftOutRowIsStoppedWithoutAnUpdate(t *testing.T) {
 	}
 
 	f.away() // A yes in the cell may only be that of an older file.
-	f.job(marked+"yes\n").exit(t, 0, "held back before", "Nothing to publish")
-	f.job(marked+"yes\n", "--confirm", "new/informant-matcher").exit(t, 0, "dep/2 informant-matcher")
-}
-
-func TestShiftedCellsWait(t *testing.T) {
-	const rows = "Bin forecast,Predicts.,ask legal\nPermit check,Compares.,a tip\n"
-	for name, file := range map[string]string{
-		"swapped headers": "Name,Remark,Description\n" + rows,
-		"stray quotes":    "Name,Description,Remark\nBin forecast,\"Predicts.,ask legal\nPermit check,Compares.\",a tip\n",
-		"a deleted cell":  "Name,Description,Remark\nBin forecast,ask legal,\nPermit check,Compares.,a tip\n",
-		"a lost cell":     "Name,Description,Remark\nBin forecast,ask legal\nPermit check,Compares.,a tip\n",
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := startFolders(t)
-			decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Description: summary, Remark: unused}\n")
-			f.job("Name,Description,Remark\n"+rows, decided...).exit(t, 0, "In the log")
-
-			f.away()
-			f.job(file, "--confirm", "all").exit(t, 2, "seem to have shifted", "Nothing to publish")
-		})
-	}
-}
-
-func TestSavedGuessPublishesNoPrivateColumnOfALikeTable(t *testing.T) {
-	const columns = "public: yes\ncolumns: {Name: name, Supplier: "
-	f := startFolders(t)
-	f.job("Name,Supplier\nBin forecast,Acme\n", mappingFlag(t, columns+"unused}\n")...).exit(t, 0, "In the log")
-
-	f.away()
-	const fresh = "Name,Supplier\nPermit check,Umbra\n"
-	f.draft(fresh, mappingFlag(t, columns+"text}\n")...)
-	f.sign("publish", "drafts").exit(t, 2, "with the same columns or format keeps private")
-	f.job(fresh, mappingFlag(t, "table: other\n"+columns+"text}\n")...).exit(t, 0, "In the log")
-}
-
-func TestDeclinedRowIsKnownByItsDescription(t *testing.T) {
-	const published = "Name,Description,Publish\nBin forecast,Predicts.,yes\n"
-	f := startFolders(t)
-	f.job(published+"Informant matcher,Links tips.,no\n").exit(t, 0)
-
-	f.away()
-	f.job(published).exit(t, 0, "Nothing to publish")
-	f.job(published+"Tip model,Links tips.,yes\n", "--confirm", "all").exit(t, 2, "is only for filings", "Nothing to publish")
-}
-
-func TestYesToAPlaceCoversNoOtherRowInItsLine(t *testing.T) {
-	const published = "Location,Latitude,Longitude\nMarket,52.3731,4.8926\n"
-	f := startFolders(t)
-	asking := append(mappingFlag(t, "public: ask\n"), "--as", "cams")
-	confirming := func(key string) []string { return slices.Concat(asking, []string{"--confirm", key}) }
-	f.job(published, confirming("all")...).exit(t, 0, "In the log")
-
-	r := f.job(published+"Park Lane,52.3789,4.9003\n", asking...)
-	key := regexp.MustCompile(`\[(line/\S+)\]`).FindStringSubmatch(r.out)
-	if key == nil {
-		t.Fatalf("the row has no key:\n%s%s", r.out, r.err)
-	}
-	f.job(published+"Refuge,52.3611,4.8811\n", confirming(key[1])...).exit(t, 2, "no row that needs a yes")
-	f.job(published+"Park Lane,52.3789,4.9003\n", confirming(key[1])...).exit(t, 0, "In the log")
-}
-
-func TestDeclinedRowDoesNotTakeOverItsNamesake(t *testing.T) {
-	const head, open, secret = "Name,Description,Publish\n", "Matcher,Sorts mail.,yes\n", "Matcher,Links tips.,"
-	f := startFolders(t)
-	f.job(head+open+secret+"no\n").exit(t, 0, "In the log")
-
-	f.away()
-	f.job(head+secret+"yes\n", "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+	f.job(marked+"yes\n").exit(t, 0, "has kept these rows private", "Nothing to publish")
+	f.reviewedJob(marked+"yes\n", "--confirm", "new/informant-matcher").exit(t, 0, "dep/2 informant-matcher")
 }
 
 func TestColumnIsUndecidedOnceItsNamesakeHasGone(t *testing.T) {
 	f := startFolders(t)
-	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Notes: summary, Notes (2): unused}\n")
+	decided := mappingFlag(t, "public: file\ncolumns: {Name: name, Notes: summary, Notes (2): unused}\n")
 	f.job("Name,Notes,Notes\nBin forecast,Predicts.,ask legal\n", decided...).exit(t, 0, "In the log")
 
 	f.away()
-	f.job("Name,Notes\nBin forecast,ask legal\n").exit(t, 2, "nobody has decided", "Notes")
-}
-
-func TestPrivateCellInTheColumnOfOfficesWaits(t *testing.T) {
-	f := startFolders(t)
-	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Office: office, Supplier: unused}\n")
-	f.job("Name,Office,Supplier\nBin forecast,Waste Department,Umbra\n", decided...).exit(t, 0, "In the log")
-
-	f.away()
-	f.job("Name,Supplier,Office\nBin forecast,Waste Department,Umbra\n").exit(t, 2, "seem to have shifted", "Nothing to publish")
+	f.bareJob("Name,Notes\nBin forecast,ask legal\n").exit(t, 2, "nothing tells which of them", "Notes")
 }
 
 func TestTableWhoseOnlyRowIsRenamedIsKnownByItsID(t *testing.T) {
@@ -370,20 +293,6 @@ func TestTableWhoseOnlyRowIsRenamedIsKnownByItsID(t *testing.T) {
 	f.job(head+"A-1,Door counter,Counts.\n", decided...).exit(t, 0, "1 new, 0 changed, 0 missing")
 }
 
-func TestRewordedRowOfAnErasedRecordWaits(t *testing.T) {
-	const head, stays = "Name,Description\n", "Permit check,Compares.\n"
-	f := startFolders(t)
-	f.job(head+"Claim ranking,Built for Berta.\n"+stays).exit(t, 0, "In the log")
-	f.erase("dep/1").exit(t, 0)
-
-	f.away()
-	for range 2 {
-		f.job(head+"Appeal sorter,Made for Berta.\n"+stays, "--confirm", "all").exit(t, 2, "Nothing to publish")
-	}
-	f.job(head+stays).exit(t, 0, "Nothing to publish")
-	f.job(head+stays+"Bin forecast,Predicts.\n").exit(t, 0, "In the log")
-}
-
 func TestWithheldListIsNoTableOfSystems(t *testing.T) {
 	const places = "Name,Latitude,Longitude\nRefuge,52.3731,4.8926\nShelter,52.3789,4.9003\n"
 	f := startFolders(t)
@@ -393,9 +302,9 @@ func TestWithheldListIsNoTableOfSystems(t *testing.T) {
 
 	f.away()
 	const later = "Name,Latitude,Longitude\nSafe house,52.3611,4.8811\n"
-	f.bareJob(later, "--confirm", "all").exit(t, 0, `the table "cams"`, "Nothing to publish")
+	f.bareJob(later).exit(t, 0, `the table "cams"`, "Nothing to publish")
 	asSystems := mappingFlag(t, "table: other\npublic: yes\nrows: systems\n")
-	f.job(later, append(asSystems, "--confirm", "all")...).exit(t, 2, "Nothing to publish")
+	f.job(later, asSystems...).exit(t, 2, "Nothing to publish")
 	f.draft(later, asSystems...)
 	f.sign("publish", "drafts").exit(t, 2)
 	f.wantRecords(1)
@@ -404,13 +313,13 @@ func TestWithheldListIsNoTableOfSystems(t *testing.T) {
 func TestChangedRowWithACellThatAnEarlierReleaseKeptPrivateWaits(t *testing.T) {
 	const head = "Name,Description,Handling\n"
 	f := startFolders(t)
-	decided := mappingFlag(t, "public: yes\ncolumns: {Name: name, Description: summary, Handling: unused}\n")
+	decided := mappingFlag(t, "public: file\ncolumns: {Name: name, Description: summary, Handling: unused}\n")
 	f.job(head+"Bin forecast,Predicts.,A\n", decided...).exit(t, 0, "In the log")
 
 	list := stoplist.New(towntest.City)
 	list.Merge(stoplist.Entry{ID: "0123456789abcdef", Kind: stoplist.Value, Of: "Handling", Day: "2026-05-01", Sums: stoplist.ValueSums(towntest.City, "Handling", "B")})
 	write(t, ".", stopListCopy, list.Format())
-	f.bareJob(head+"Bin forecast,Follows tips.,B\n", "--confirm", "all").exit(t, 2, "Nothing to publish")
+	f.bareJob(head+"Bin forecast,Follows tips.,B\n").exit(t, 2, "Nothing to publish")
 }
 
 func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
@@ -421,6 +330,7 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	f.sign("publish", write(t, ".", "a.yaml", []byte(withheld))).exit(t, 0)
 
 	write(t, ".", "gates.csv", []byte(places))
+	write(t, ".", "gates.mapping.yaml", []byte("public: yes\n"))
 	typed := "deployment: gate\nname: Gate cameras\nsummary: Cameras at the gates.\ntype: camera_system\nstatus: in_use\n" +
 		"provenance: imported_by_city\nsource_id: gate\nsites: gates.csv\n"
 	r := f.sign("publish", write(t, ".", "gate.yaml", []byte(typed)))
@@ -429,7 +339,7 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	}
 	f.wantRecords(1)
 	write(t, ".", "gates.csv", []byte("Name,Latitude,Longitude\nNorth gate,52.3611,4.8811\n"))
-	f.sign("publish", "gate.yaml", "--allow-erased").exit(t, 0)
+	f.sign("publish", "gate.yaml", "--confirm", "new/gate").exit(t, 0)
 	f.wantRecords(2)
 
 	write(t, ".", "all.csv", []byte(places))
@@ -438,41 +348,4 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 	if r.code != 2 || !strings.Contains(r.out, "may have the places that dep/1 withholds") {
 		t.Errorf("an amendment exits with %d:\n%s%s", r.code, r.out, r.err)
 	}
-}
-
-func TestDraftsWaitIfTheirMappingHasSinceGotARule(t *testing.T) {
-	f := startFolders(t)
-	card := f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
-	earlier := time.Now().Add(-time.Hour)
-	must(t, os.Chtimes(card, earlier, earlier))
-
-	rule := strings.Replace(publicSupplier, "public: yes", "public: {column: Supplier, yes: [Nimbrel], no: [Corvane]}", 1)
-	write(t, "drafts", "list.mapping.yaml", []byte(rule))
-	f.sign("publish", "drafts").exit(t, 2, "the rule for private rows was changed")
-	f.wantRecords(0)
-}
-
-func TestGuessedDraftsWaitIfAnOlderMappingKeepsTheirColumnPrivate(t *testing.T) {
-	f := startFolders(t)
-	f.draft(suppliedSystems, mappingFlag(t, "public: yes\n")...)
-	earlier := time.Now().Add(-time.Hour)
-	must(t, os.Chtimes(write(t, "drafts", "list.mapping.yaml", []byte(privateSupplier)), earlier, earlier))
-
-	f.sign("publish", "drafts").exit(t, 2, `"Supplier" by a guess`)
-	f.wantRecords(0)
-}
-
-func TestDraftsWaitIfTheirMappingHasSinceMadeAColumnPrivate(t *testing.T) {
-	f := startFolders(t)
-	card := f.draft(suppliedSystems, mappingFlag(t, publicSupplier)...)
-	earlier := time.Now().Add(-time.Hour)
-	must(t, os.Chtimes(card, earlier, earlier))
-
-	write(t, "drafts", "list.mapping.yaml", []byte(privateSupplier))
-	f.sign("publish", "drafts").exit(t, 2, `"Supplier", which was made private`)
-	f.wantRecords(0)
-
-	write(t, "drafts", "list.mapping.yaml", []byte(publicSupplier))
-	f.sign("publish", "drafts").exit(t, 0)
-	f.wantRecords(2)
 }

@@ -55,7 +55,7 @@ func TestUpdateIsOneItemOfNews(t *testing.T) {
 	f.awaitWords("cities/"+towntest.City, "Published here: ")
 
 	update := f.bareJob(head+toolTable(2, 60, "In use")+"Rent score,Ranks tenants.,In use\nBin forecast,Predicts full bins.,In use\n"+
-		"Boat check,Checks moorings.,In use\nPhoto matcher,Face recognition for the police.,In use\n", "--confirm", "all", "--withdraw-missing")
+		"Boat check,Checks moorings.,In use\nPhoto matcher,Face recognition for the police.,In use\n", "--withdraw-missing")
 	update.exit(t, 0, title, "Added: Photo matcher")
 	if n := f.notices(); n != 2 {
 		t.Errorf("64 records get %d notices, want 2", n)
@@ -105,7 +105,7 @@ func TestPlacesAreCountedAlikeEverywhere(t *testing.T) {
 		for _, p := range all {
 			table += fmt.Sprintf("C%d,Corner %d,%.4f,4.9\n", p.id, p.name, 52+float64(p.north)/2000)
 		}
-		return f.bareJob(table, append(mappingFlag(t, mapping), "--as", "cams", "--confirm", "all", "--withdraw-missing")...)
+		return f.bareJob(table, append(mappingFlag(t, mapping), "--as", "cams", "--withdraw-missing")...)
 	}
 	add(30)
 	bring().exit(t, 0)

@@ -33,12 +33,12 @@ func TestImportAsksAboutRowsInATerminal(t *testing.T) {
 
 	again := append([]string{"import", "table", "list.csv", "--update"}, as...)
 	write(t, dir, "list.csv", []byte(rows+"Ferry,T,Sails.\n"))
-	run(t, append(again, "--yes")...).exit(t, 2, "neither yes nor no", "Nothing to publish")
+	run(t, append(again, "--yes")...).exit(t, 2, "has no answer for a value", "Nothing to publish")
 	types("all\n1\ny\n", again...).exit(t, 0, "T (1)", "1 new, 0 changed", "In the log")
 
 	write(t, dir, "uses.csv", []byte("Processing activity,Purpose,Personal data\nDoors,Opens by face recognition.,Yes\n"))
 	types("y\ny\ny\ny\n", "import", "table", "uses.csv", "--out", "uses").exit(t, 0)
-	run(t, append([]string{"publish", "uses", "--yes"}, as...)...).exit(t, 0)
+	reviewed(t, func(args ...string) ran { return run(t, args...) }, append([]string{"publish", "uses", "--yes"}, as...)...).exit(t, 0)
 	c.ask("show", "dep/4", "--json").exit(t, 0, "Doors", "FaceRecognition")
 }
 

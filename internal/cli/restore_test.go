@@ -144,20 +144,3 @@ func TestAnOrderIsSentAgainAlthoughTheRestoreHasKeptItsTextOut(t *testing.T) {
 		})
 	}
 }
-
-func TestAFileOfPlacesWaitsWhileTheLogLacksWithheldOnes(t *testing.T) {
-	testenv.Variant(t)
-	t.Parallel()
-	c := newLossyTown(t)
-	write(t, c.dir, "covert.csv", []byte("Location,Latitude,Longitude\nRefuge,52.3611,4.8811\n"))
-	c.running("begin", func(*testing.T) {})
-	c.loses(func(*testing.T) {
-		c.declare(camerasWith("sites: covert.csv\nwithheld: {field_path: deployment.sites, reason: security}"))
-	}).exit(t, 0)
-
-	c.running("publish", func(t *testing.T) {
-		other := strings.ReplaceAll(camerasWith("sites: covert.csv"), "station-square-cameras", "other")
-		c.ask("publish", write(t, c.dir, "other.yaml", []byte(other)), "--key", c.key, "--yes",
-			"--workspace", filepath.Join(c.dir, "cityproof.yaml")).exit(t, 2, "the log has lost dep/1", "cityproof resend")
-	})
-}

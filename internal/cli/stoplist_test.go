@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -72,6 +73,28 @@ func (f *folders) bareJob(table string, args ...string) ran {
 	return f.sign(append([]string{"import", "table", "list.csv", "--update", "--reason", "The yearly review."}, args...)...)
 }
 
+// reviewed runs a command that must ask for a review, and runs it again with the code.
+func reviewed(t testing.TB, command func(args ...string) ran, args ...string) ran {
+	t.Helper()
+	r := command(args...)
+	r.exit(t, 2, ".review.txt")
+	return command(append(slices.Clip(args), "--confirm", codeIn(r))...)
+}
+
+func codeIn(r ran) string { return regexp.MustCompile(`\b[0-9a-f]{16}\b`).FindString(r.err) }
+
+// reviewedJob is job for a working file.
+func (f *folders) reviewedJob(table string, args ...string) ran {
+	f.t.Helper()
+	return reviewed(f.t, func(args ...string) ran { return f.job(table, args...) }, args...)
+}
+
+// wantWaiting fails unless a row of a table waits for its erased words.
+func wantWaiting(t *testing.T, r ran) {
+	t.Helper()
+	r.exit(t, 2, "words that were erased", "--allow-erased")
+}
+
 func (f *folders) erase(subject string, args ...string) ran {
 	f.t.Helper()
 	return f.sign(append([]string{"erase", subject, "--ground", "personal_data", "--authority", "Privacy office", "--reason", "It named a resident."}, args...)...)
@@ -103,18 +126,21 @@ func TestErasedWordsStayOutOfEveryFolder(t *testing.T) {
 		t.Errorf("the tray has the name:\n%s", list)
 	}
 	f.away()
-	wantStopped(t, f.job(namedAgain, "--confirm", "all"), "BÉRTA QUILLFEATHER")
-	wantStopped(t, f.ask("import", "table", "list.csv", "--update", "--dry-run", "--confirm", "all", "--key", f.key), "BÉRTA QUILLFEATHER")
+	wantWaiting(t, f.job(namedAgain))
+	f.ask("import", "table", "list.csv", "--update", "--dry-run", "--key", f.key).exit(t, 0, "words that were erased")
+	f.wantRecords(2)
 
 	var cameras strings.Builder // They are too many for a body.
 	cameras.WriteString("Location,Latitude,Longitude\n")
 	for i := range 3000 {
 		fmt.Fprintf(&cameras, "Pole %d,52.%04d,4.9\n", i, i)
 	}
-	wantStopped(t, f.job(cameras.String()+"Home of berta quillfeather,52.5,4.9\n", "--as", "cameras"), "berta quillfeather")
+	write(t, ".", "places.csv", []byte(cameras.String()+"Home of berta quillfeather,52.5,4.9\n"))
+	write(t, ".", "places.mapping.yaml", []byte("public: yes\n"))
+	wantStopped(t, f.sign("publish", write(t, ".", "cameras.yaml", []byte(camerasWith("sites: places.csv")))), "berta quillfeather")
 
 	// A namesake is allowed once, and holds up no later change of that record.
-	f.job(namedAgain, "--confirm", "all", "--allow-erased").exit(t, 0, "will be public again")
+	f.job(namedAgain, "--allow-erased").exit(t, 0, "will be public again")
 	f.sign("amend", write(t, ".", "a.yaml", []byte("amend: dep/3\nreason: A shorter name.\nset: {name: Appeals}\n"))).exit(t, 0)
 	wantStopped(t, f.sign("withdraw", "dep/1", "--reason", "Berta Quillfeather has asked."), "Berta Quillfeather")
 	f.sign("withdraw", "dep/3", "--reason", "It has ended.").exit(t, 0)
@@ -130,7 +156,7 @@ func TestForgettingReachesEveryFolder(t *testing.T) {
 	f.sign("erase", "--forget", "dep/1").exit(t, 1, "no entry")
 	f.sign("erase", "--forget", "dep/2").exit(t, 0, "Deleted 1 entry")
 	t.Chdir(first)
-	f.job(namedAgain, "--confirm", "all").exit(t, 0, "In the log")
+	f.job(namedAgain).exit(t, 0, "In the log")
 	for _, file := range []string{f.tray, stopListCopy} {
 		if bytes.Contains(read(t, file), sum) {
 			t.Errorf("%s still has the fingerprint", file)
@@ -147,7 +173,7 @@ func TestAFolderRefillsTheNode(t *testing.T) {
 		t.Chdir(first)
 		f.job(namedSystems).exit(t, 0, want...)
 		f.away()
-		wantStopped(t, f.job(namedAgain, "--confirm", "all"), "BÉRTA QUILLFEATHER")
+		wantWaiting(t, f.job(namedAgain))
 	}
 	must(t, os.Remove(f.tray)) // as after a restore
 	refill()
@@ -155,14 +181,14 @@ func TestAFolderRefillsTheNode(t *testing.T) {
 	must(t, os.WriteFile(f.tray, []byte("cityproof-stop-li"), 0o600))
 	f.away()
 	for range 2 {
-		f.job(namedAgain, "--confirm", "all").exit(t, 3, "in the node's tray is damaged")
+		f.job(namedAgain).exit(t, 3, "in the node's tray is damaged")
 	}
 	f.sign("withdraw", "dep/1", "--reason", "It has ended.").exit(t, 0)
 	refill("is refilled from this folder")
 
 	write(t, ".", stopListCopy, nil)
-	r := f.job(namedAgain, "--confirm", "all")
-	wantStopped(t, r, "BÉRTA QUILLFEATHER")
+	r := f.job(namedAgain)
+	wantWaiting(t, r)
 	if _, err := os.Stat(stopListCopy + ".damaged"); err != nil || !strings.Contains(r.err, "is refilled from the node") {
 		t.Errorf("the damaged copy: %v\n%s", err, r.err)
 	}
@@ -194,12 +220,12 @@ func TestErasedRowStaysOut(t *testing.T) {
 	f.away()
 	table := strings.Replace(namedSystems, "Claim ranking", "Claims", 1) + "WG4,Pothole finder,Finds damage in roads.\n"
 	f.job(table).exit(t, 0, "dep/3 pothole-finder", "Still in the file, and erased", `[dep/2] line 3: "Claims"`)
-	f.job(table, "--confirm", "all").exit(t, 0, "Nothing to publish")
+	f.job(table).exit(t, 0, "Nothing to publish")
 
 	// In another table it waits for a yes to its own key.
 	const other = "ID,Name,Description\nSZ2,Claims,Ranks claims.\n"
 	named := mappingFlag(t, "table: claims\npublic: yes\n")
-	f.job(other, append(named, "--confirm", "all")...).exit(t, 2, "[new/claims]", "Nothing to publish")
+	f.job(other, named...).exit(t, 2, "[new/claims]", "Nothing to publish")
 	f.job(other, append(named, "--confirm", "new/claims")...).exit(t, 0, "dep/4 claims")
 }
 
@@ -226,7 +252,7 @@ func TestErasureLeavesNoHashAndTheRowKeepsItsRecord(t *testing.T) {
 		// What the row said last time is erased, so its change waits for its own key.
 		f.away()
 		table = strings.Replace(table, "Measures noise", "Measures sound", 1)
-		f.job(table, "--confirm", "all").exit(t, 2, "0 new, 1 changed, 0 missing", "Nothing to publish")
+		f.job(table).exit(t, 2, "0 new, 1 changed, 0 missing", "Nothing to publish")
 		f.job(table, "--confirm", "dep/1").exit(t, 0, "In the log")
 		if now := f.ask("show", "dep/1", "--raw").out; !strings.Contains(now, "Measures sound") || strings.Contains(now, name) {
 			t.Errorf("want the change without the name, got %s", now)
@@ -286,7 +312,7 @@ func TestRowThatAnEarlierReleaseLeftOutStaysOutUntilItsEntryIsDeleted(t *testing
 	f.away()
 	f.draft(namedSystems, mappingFlag(t, "public: yes\n")...)
 	wantLeftOut(t, f.sign("publish", "drafts"), "Claim ranking")
-	f.job(namedSystems).exit(t, 0, "held back before", "dep/1 permit-check")
+	f.job(namedSystems).exit(t, 0, "has kept these rows private", "dep/1 permit-check")
 	f.wantRecords(1)
 
 	f.sign("erase", "--forget", id).exit(t, 0)

@@ -68,7 +68,7 @@ func TestImportUpdatePublishesTheDifference(t *testing.T) {
 	table("Lights,Dims the lights.,7 days,2025-01-20", "Permits,"+long+"Always.,60 days,", "Ferries,Plans the ferries.,,")
 	bring("", "--yes", "--reason", "Review.").exit(t, 0)
 	table("Lights,Dims the lights.,,2025-01-20", "Permits,"+long+"Mostly.,60 days,", "Ferries,Plans the ferries.,,")
-	bring("", "--dry-run").exit(t, 0, "[-Always-]{+Mostly+}", "Emptied in the file and kept")
+	bring("", "--dry-run").exit(t, 0, "[-Always-]{+Mostly+}", "no longer says how long")
 
 	write(t, dir, "register.csv", []byte("Xyz\nabc\n"))
 	must(t, os.Remove("register.mapping.yaml"))

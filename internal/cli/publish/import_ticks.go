@@ -41,16 +41,17 @@ func (u *updating) reviewRows(a *app.App, im *importing, plan *tables.Plan, c *u
 	}
 
 	shown.why = plan.WhyReview(*c)
-	switch {
-	case im.HasPerson || u.dryRun:
-		c.IsReviewed = true
-	case shown.why != "":
+	if !im.HasPerson && !u.dryRun && shown.why != "" {
 		if shown.review, err = plan.Review(words.English(), *c); err != nil {
 			return nil, office.AdviseReview(err)
 		}
 		c.IsReviewed = slices.Contains(u.confirmed, shown.review.Code())
-	case slices.ContainsFunc(u.confirmed, isCode):
-		a.Note("This run needs no review, so it takes no code from --confirm.")
+		return plan, nil
+	}
+
+	c.IsReviewed = true
+	if slices.ContainsFunc(u.confirmed, isCode) {
+		a.NoteIdle("confirm", "this run needs no code")
 	}
 	return plan, nil
 }
@@ -192,7 +193,7 @@ func (u *updating) leaveWaiting(im *importing, shown *updated, rows int) error {
 	}
 
 	hint, err := u.offerReview(baseName(im.file), shown.review, &shown.Review)
-	return cmp.Or(err, app.Usage(waits, hint))
+	return cmp.Or(err, app.Usage(waits, hint+" and, for each row that waits, the flag that is named above"))
 }
 
 const confirmOne = "If one may be public, give --confirm KEY"

@@ -186,6 +186,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 		a.Say("No published record comes from this file.")
 	}
 	if u.isDiscreet {
+		printMissingRecords(a, r)
 		printNoteCounts(a, r.Notes)
 		return
 	}
@@ -369,6 +370,20 @@ var noteTitles = []struct {
 	{update.Unseen, "Not missing, because the row is hidden, filtered or can't be read"},
 	{update.Untold, "In no row, and perhaps from another table; if one is gone, give --withdraw KEY"},
 	{update.Corrected, "The record differs from cells that have not changed, and stays as it is"},
+}
+
+// printMissingRecords lists the missing rows for a job's log, by the names that are published.
+func printMissingRecords(a *app.App, r *update.Result) {
+	var lines []string
+	for _, row := range r.Rows {
+		if row.State == update.Missing && !row.IsKept {
+			lines = append(lines, "["+row.Key+"] "+nameOfRow(row))
+		}
+	}
+	if lines != nil {
+		a.Say("Published, and no longer among the file's public rows (%d):", len(lines))
+		printSome(a, lines, "--json")
+	}
 }
 
 // printNoteCounts is printNotes for a job's log. It names the records, which are public, and no row.

@@ -28,8 +28,10 @@ import (
 
 const importHelp = `Reads a table and writes drafts in the long form, for cityproof publish.
 
-The format "table" takes any CSV file, workbook, JSON or map file. Its rows are
-systems, data uses, or the places of one system. For places a script needs --as.
+The format "table" takes any CSV file, workbook, JSON or map file, also from an
+https address. Its rows are systems, data uses, or the places of one system. For
+places a script needs --as.
+
 The command guesses what each column means, prints that mapping, and saves it
 beside the drafts. Correct it there, and give it with --mapping. Where two
 readings fit, it asks; without a terminal it stops and names both. What it has

@@ -188,6 +188,9 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	if a.Terminal && !p.yes {
 		o.Ask, o.Tick = askerAt(a), p.tickerAt(a)
 	}
+	if p.confirmed != nil && !slices.ContainsFunc(sources, hasTable) {
+		a.NoteIdle("confirm", "no draft comes from a table, or has a file")
+	}
 	plan, err := o.Prepare(ctx, sources...)
 	if errors.Is(err, office.ErrUnreviewed) && plan.Rows != nil {
 		return stopped(a, plan, p.stopForRows(plan))

@@ -19,6 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -26,6 +27,11 @@ import (
 
 func (p *Publisher) flagConfirm(cmd *cobra.Command) {
 	cmd.Flags().StringSliceVar(&p.confirmed, "confirm", nil, "`code` of a review that a person has read, or the key of a row that needs a yes of its own; may be repeated")
+}
+
+// hasTable reports whether --confirm may be about one of a source's drafts.
+func hasTable(s *office.Source) bool {
+	return s.Run != nil || slices.ContainsFunc(s.Drafts, func(d *draft.Draft) bool { return update.IsOfTable(d) || d.Files != nil })
 }
 
 // reviewPage is a review as text.

@@ -175,6 +175,9 @@ func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *
 	return out
 }
 
+// Emptied returns the places of d without any column. d may be nil.
+func (d *Details) Emptied() *Details { return d.joined(&Details{}, nil) }
+
 // ChangedDetail is a cell that a place has now, and had not before. Value may be empty.
 type ChangedDetail struct {
 	Place, Head, Value string

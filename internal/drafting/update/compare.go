@@ -283,6 +283,7 @@ func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 	}
 	if c.isPlaces {
 		s.Group = fingerprint(system.Group[:]...)
+		s.IsBare = m.Has(mapping.Text) && system.Details.Cells() == nil
 		for _, column := range c.trace.Shared {
 			s.Shared = append(s.Shared, column.To)
 		}

@@ -84,6 +84,9 @@ func (c *comparison) noteDetails(p *pair, details *importer.Details, sites []*de
 	if err != nil {
 		return err
 	}
+	if earlier == nil && p.base.IsBare {
+		earlier = details.Emptied()
+	}
 	p.details = details.Since(earlier)
 	return nil
 }
@@ -107,7 +110,9 @@ func (c *comparison) addChangedDetails() {
 			}
 			delete(changed, s.place.Row) // A row may have several points.
 			if at, isListed := listed[s.place.Row]; isListed {
-				c.Rows[at].Cells = withFurther(c.Rows[at].Cells, cells)
+				if c.Rows[at].State != New {
+					c.Rows[at].Cells = withFurther(c.Rows[at].Cells, cells)
+				}
 				continue
 			}
 			row := c.rowOf(s)
@@ -147,7 +152,7 @@ func (c *comparison) offerKinds(p *pair, earlier *importer.Details, sites []*dec
 }
 
 // withDetails gives the drafts of a list the details of its sites. A record that has no words from
-// these columns is only offered them.
+// these columns is only offered them, unless those were empty.
 func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declarationv1.Site) ([]*draft.Draft, error) {
 	details, err := c.detailsOf(p, sites)
 	if err != nil {
@@ -160,7 +165,7 @@ func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declar
 	if !isPublished && (says == nil || c.erasuresOf(p.record) > 0) {
 		return drafts, nil
 	}
-	if !isPublished && !c.addsWords {
+	if !isPublished && !c.addsWords && !p.base.IsBare {
 		for _, summed := range says {
 			p.offered = append(p.offered, Cell{summed.Head, summed.Value})
 		}

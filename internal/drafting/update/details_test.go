@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/withholding"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 var facing = lines("Location,Latitude,Longitude,Looks", "Market,52.1,5.1,Eastbound", "Shelter,52.2,5.2,Doorway", "Bridge,52.3,5.3,Westbound")
@@ -129,5 +130,27 @@ func TestAPublishedListIsOnlyOfferedItsKinds(t *testing.T) {
 		if got := detailsOf(c); !strings.Contains(got, "Street watch (2×)") {
 			t.Errorf("beside %s the kinds do not follow the table: %q", other, got)
 		}
+	}
+}
+
+func TestAColumnOfDetailsComesBackAfterItWasEmpty(t *testing.T) {
+	empty := replace(facing, "Eastbound", "", "Doorway", "", "Westbound", "")
+	for name, files := range map[string][][]byte{"emptied": {facing, empty}, "empty at first": {empty}} {
+		c := newCity(t)
+		c.opt.As = "cams"
+		c.publishOwnColumns(facing)
+		for _, file := range files {
+			c.bring(file, "*")
+		}
+
+		r := c.compare(facing)
+		review, err := r.Review(words.English(), update.Choices{})
+		if err != nil || !strings.Contains(fmt.Sprint(review.Rows), "Doorway") {
+			t.Errorf("%s: the review is %v, %v, want the cells", name, review, err)
+		}
+		if c.bring(facing, "changed Market", "changed Shelter", "changed Bridge"); !strings.Contains(detailsOf(c), "Doorway") {
+			t.Errorf("%s: the details are %q", name, detailsOf(c))
+		}
+		c.unchanged(facing)
 	}
 }

@@ -67,11 +67,9 @@ func playHeld(t *testing.T, a *alliance) *member {
 func heldRowsStayPrivate(n *thawed) {
 	t := n.t
 	mastsFlags := []string{"--as", "masts"}
-	whyNew := "new"
 	if _, err := os.Stat(n.file(".cityproof-stop-list-" + heldID)); err != nil {
-		// The list has an erased revision, whose words no stop list has. So each change of it needs a yes, and each new place its own.
+		// The list has an erased revision, whose words no stop list has. So each change of it needs a yes.
 		mastsFlags = append(mastsFlags, "--confirm", "dep/5")
-		whyNew = "erased_or_private"
 	}
 
 	n.opensWhole()
@@ -82,20 +80,19 @@ func heldRowsStayPrivate(n *thawed) {
 
 	// Release 5727295a has saved the officer's yes at the desk as "public: yes". It covers no later row.
 	tools := strings.Replace(toolsTable, "Counts trees.", "Counts oaks.", 1) + heldTool
-	why := n.update(2, ".", "tools.csv", tools+"Garden kite,Films gardens.,In use\n")
-	if why["Informant list"] != "held" || why["Garden kite"] != "new" {
-		t.Errorf("the new systems wait because of %q, want the informants' list to be held, and the kite to be new", why)
-	}
-	masts := strings.Replace(mastsTable, "water", "ferry", 1) + heldMast + "Back yard,52.15,4.95,shed\n"
-	why = n.update(2, ".", "masts.csv", masts, mastsFlags...)
-	if why["Safe house"] != "held" || why["Back yard"] != whyNew {
-		t.Errorf("the new places wait because of %q, want the safe house to be held, and the back yard to wait as %q", why, whyNew)
-	}
+	masts := strings.Replace(mastsTable, "water", "ferry", 1) + heldMast
+	n.update(2, ".", "tools.csv", tools+"Garden kite,Films gardens.,In use\n")
+	n.update(2, ".", "masts.csv", masts+"Back yard,52.15,4.95,shed\n", mastsFlags...)
 
 	n.newWorkspace("colleague")
-	why = n.update(0, "colleague", "tools.csv", strings.Replace(tools, "gritting of roads", "gritting of paths", 1))
-	if why["Informant list"] != "held" {
-		t.Errorf("the colleague's new systems wait because of %q, want the informants' list to be held", why)
+	for _, brought := range [][]string{
+		{".", "tools.csv", tools},
+		append([]string{".", "masts.csv", masts}, mastsFlags...),
+		{"colleague", "tools.csv", strings.Replace(tools, "gritting of roads", "gritting of paths", 1)},
+	} {
+		if waiting := n.updateWithCode(brought[0], brought[1], brought[2], brought[3:]...).Unconfirmed; len(waiting) != 1 || waiting[0].Why != "held" {
+			t.Errorf("of %s in %s, the rows %+v wait, want one that was kept out", brought[1], brought[0], waiting)
+		}
 	}
 
 	_, _, bodies := fetch(t, http.MethodGet, fmt.Sprintf("%s/log/bodies/bundle/000.p/%d", n.url, n.head("/log/checkpoint").Size))
@@ -113,9 +110,14 @@ func heldRowsStayPrivate(n *thawed) {
 	}
 }
 
-// update saves a table in a workspace, and publishes its changes as a script does. It returns why each
-// row waits, by its name.
-func (n *thawed) update(wantCode int, workspace, name, table string, flags ...string) map[string]string {
+// updated is the JSON of an update.
+type updated struct {
+	Unconfirmed []struct{ Why string }
+	Review      struct{ Code string }
+}
+
+// update saves a table in a workspace, and publishes its changes as a script does.
+func (n *thawed) update(wantCode int, workspace, name, table string, flags ...string) (printed updated) {
 	n.t.Helper()
 	n.t.Chdir(n.file(workspace))
 	noError(n.t, os.WriteFile(name, []byte(table), 0o600))
@@ -126,11 +128,13 @@ func (n *thawed) update(wantCode int, workspace, name, table string, flags ...st
 	if code := cli.Main(n.t.Context(), a, slices.Concat(args, flags)); code != wantCode {
 		n.t.Fatalf("updating from %s in %s: exit code %d, want %d\n%s", name, workspace, code, wantCode, &said)
 	}
-	var printed struct{ Unconfirmed []struct{ Name, Why string } }
 	noError(n.t, json.Unmarshal(out.Bytes(), &printed))
-	why := map[string]string{}
-	for _, row := range printed.Unconfirmed {
-		why[row.Name] = row.Why
-	}
-	return why
+	return printed
+}
+
+// updateWithCode is update for a working file. It gives the code of the review.
+func (n *thawed) updateWithCode(workspace, name, table string, flags ...string) updated {
+	n.t.Helper()
+	code := n.update(2, workspace, name, table, flags...).Review.Code
+	return n.update(0, workspace, name, table, append([]string{"--confirm", code}, flags...)...)
 }

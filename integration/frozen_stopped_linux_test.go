@@ -167,7 +167,7 @@ func decisionsHold(n *thawed) {
 	firstFree := nextSystem()
 	bringAll := func(workspace string, edit *strings.Replacer) {
 		for _, args := range [][]string{{"programs.csv"}, {"poles.csv", "--as", "poles"}, {"meters.csv"}} {
-			n.update(0, workspace, args[0], edit.Replace(string(read(t, n.file(args[0])))), args[1:]...)
+			n.updateWithCode(workspace, args[0], edit.Replace(string(read(t, n.file(args[0])))), args[1:]...)
 		}
 	}
 

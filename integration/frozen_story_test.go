@@ -294,6 +294,7 @@ func playRequest(t *testing.T, r release) (p *pilotServer, operator, officer *cl
 	officer.write("plain.yaml", notice("Report on plums."))
 	officer.write("systems.csv", systemsTable)
 	officer.write("more.csv", systemsTable+"Leaf sweeper,Plans the sweeping.,In use,Oak Ltd\n")
+	officer.write("public.yaml", "rows: systems\npublic: file\ncolumns: {Name: name, Description: summary, Status: status, Supplier: vendor}\n")
 	officer.write("asking.yaml", "rows: systems\npublic: ask\ncolumns: {Name: name, Description: summary, Status: status, Supplier: vendor}\n")
 	officer.write("typo.yaml", "amend: com/2\nreason: It lacked a text.\nset: {text: We will open our data.}\n")
 	return p, operator, officer

@@ -31,7 +31,7 @@ func newPortal(t *testing.T) (address string, addCamera func()) {
 }
 
 // runTimers runs the commands of the guide's crontab and of its unit as those would: from another folder, without a
-// terminal, and with hardly any environment. Each must publish a new camera, and write no error, which cron would mail.
+// terminal, and with hardly any environment. Each must publish a new camera, and give cron nothing to mail.
 func (r *guideReader) runTimers(addCamera func()) {
 	blocks, _ := readPage(r.t, "docs/keeping-current.md")
 	command, ran := regexp.MustCompile(`(?m)^(?:(?:[\d*]+ ){5}|ExecStart=)(.+)$`), 0
@@ -44,12 +44,11 @@ func (r *guideReader) runTimers(addCamera func()) {
 		ran++
 
 		for range 2 { // The second night changes nothing.
-			var mailed strings.Builder
 			job := exec.CommandContext(r.t.Context(), "/bin/sh", "-c", strings.ReplaceAll(found[1], "/srv/cameras", r.dir))
-			job.Dir, job.Stderr = "/", &mailed
+			job.Dir = "/"
 			job.Env = []string{"PATH=" + filepath.Dir(cityproof) + ":/usr/bin:/bin", "HOME=" + r.t.TempDir()}
-			if err := job.Run(); err != nil || mailed.Len() > 0 {
-				r.t.Errorf("%s: %s ends with %v, and writes the errors\n%s", b.where, found[1], err, mailed.String())
+			if said, err := job.CombinedOutput(); err != nil || b.kind == "crontab" && len(said) > 0 {
+				r.t.Errorf("%s: %s ends with %v, and writes\n%s", b.where, found[1], err, said)
 			}
 		}
 		r.enter(b.where, typed{script: "cityproof show traffic-cameras --json --trust node/trust.json", answer: []string{fmt.Sprint("Ring road ", 3+ran)}}, "")

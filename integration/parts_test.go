@@ -33,7 +33,7 @@ func TestMirrorCopiesParts(t *testing.T) {
 	yaml := fmt.Sprintf(sensors, time.Now().UTC().Format(time.DateOnly))
 	yaml = regexp.MustCompile(`(?m)^(sites|units):.*\n( .*\n)*`).ReplaceAllString(yaml, "")
 	yaml = strings.Replace(yaml, "\n", "\nsites: list.csv\nattachments: [{title: Study, file: a.pdf}]\n", 1)
-	proof, code, out := town.publish(town.file("officer.key"), patience, map[string]string{"air.yaml": yaml, "list.csv": list, "a.pdf": report}, "air.yaml")
+	proof, code, out := town.publish(town.file("officer.key"), patience, map[string]string{"air.yaml": yaml, "list.csv": list, "list.mapping.yaml": "public: file\n", "a.pdf": report}, "air.yaml")
 	if code != 0 {
 		t.Fatalf("publish: exit code %d\n%s", code, out)
 	}

@@ -85,7 +85,7 @@ func TestReceiptsAreFetched(t *testing.T) {
 func TestPublishShowsTheWordsAndSkipsWhatIsPublished(t *testing.T) {
 	testenv.Variant(t)
 	c := startTown(t)
-	desk(t, "2026-03-02-square-cameras.yaml", "sluisplein-cameras.csv", "sluisplein-pia.pdf")
+	desk(t, "2026-03-02-square-cameras.yaml", "sluisplein-cameras.csv", "sluisplein-cameras.mapping.yaml", "sluisplein-pia.pdf")
 	c.ask("publish", ".", "--key", "officer.key").exit(t, 2, "dep/1 sluisplein-cameras (new)\n    Name ", "[nl]", "[en]", "Retention", "needs a terminal")
 	c.sign("publish", ".").exit(t, 0, "In the log: 3 records")
 	write(t, ".", "none.yaml", []byte(noFaces))
@@ -111,7 +111,7 @@ func (c *town) interrupt(name string, args ...string) {
 func TestInterruptedWithdrawalIsResumed(t *testing.T) {
 	testenv.Variant(t)
 	c := startTown(t)
-	desk(t, "2025-11-14-air-quality.yaml", "lucht-meetnet.csv")
+	desk(t, "2025-11-14-air-quality.yaml", "lucht-meetnet.csv", "lucht-meetnet.mapping.yaml")
 	c.sign("publish", ".").exit(t, 0)
 	c.interrupt("withdraw-dep-1", "withdraw", "dep/1", "--reason", "Weg.")
 	c.sign("withdraw", "dep/1", "--reason", "Weg.").exit(t, 0, "the same bytes are sent again", "In the log: 2 records")

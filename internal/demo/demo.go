@@ -258,7 +258,7 @@ func (d *demo) importRegisters(ctx context.Context) error {
 		args := []string{"import", format, file, "--out", drafts, "--workspace", workspace}
 		if format == importer.Table { // The flag asks for every row, and only this machine can reach the demo.
 			mapping := filepath.Join(d.opts.Dir, "public.yaml")
-			if err := os.WriteFile(mapping, []byte("public: yes\n"), 0o600); err != nil {
+			if err := os.WriteFile(mapping, []byte("public: file\n"), 0o600); err != nil {
 				return err
 			}
 			args = append(args, "--mapping", mapping)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -58,7 +59,8 @@ type tableSheet struct {
 
 // dropCells leaves only the headers, lines and counts.
 func (acc *tableAccount) dropCells() {
-	acc.Unsure, acc.Assumed, acc.Offers = []unsure{}, []assumed{}, nil
+	acc.Unsure, acc.Offers = []unsure{}, nil
+	acc.Assumed = slices.DeleteFunc(acc.Assumed, func(q assumed) bool { return q.Question == assumption.Uses }) // Those quote a row.
 	acc.Undecided = []importer.Undecided{}
 	for _, lines := range [][]importer.Left{acc.Left, acc.NotRows} {
 		for i, left := range lines {

@@ -57,6 +57,9 @@ func TestSchemaAcceptsOurFiles(t *testing.T) {
 			t.Fatalf("no file matches %s", pattern)
 		}
 		for _, name := range names {
+			if strings.HasSuffix(name, ".mapping.yaml") {
+				continue
+			}
 			data, err := os.ReadFile(name)
 			if err != nil {
 				t.Fatal(err)

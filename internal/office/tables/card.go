@@ -243,7 +243,6 @@ func (s *Sheet) decisions(as string) update.Decisions {
 	for col, c := range t.Columns {
 		if m.ColumnLike(c.Head) == nil && t.IsFilled(col) { // It is then no news in the next file.
 			m.Columns = append(m.Columns, mapping.Column{Head: c.Head, To: mapping.Unused, Undecided: true})
-			d.Unseen = append(d.Unseen, c.Head)
 		}
 	}
 

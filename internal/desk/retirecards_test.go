@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/rand"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -80,7 +81,7 @@ func (r *retiring) addColleague(label string) *office.Office {
 	return o
 }
 
-func TestWhoeverRetiresAKeyMaySignItsCardsAnew(t *testing.T) {
+func TestWhoeverRetiresAKeySignsItsCardsAnewUnlessSheSaysNo(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t)
 	r := &retiring{t: t, dir: filepath.Join(t.TempDir(), "pilot")}
@@ -94,19 +95,19 @@ func TestWhoeverRetiresAKeyMaySignItsCardsAnew(t *testing.T) {
 	home := openDesk(t, t.TempDir(), pilot.Workspace(r.dir), "--root", pilot.RootFile(r.dir), "--key", pilot.KeyFile(r.dir, "officer-1"))
 
 	const told = "until an officer imports it"
-	inTerminal := func(answers string, isTold bool) func(string) {
+	inTerminal := func(answers string, isTold bool, flags ...string) func(string) {
 		return func(label string) {
-			out := r.command(answers, "key", "retire", label)
-			if strings.Contains(out, told) != isTold || strings.Contains(out, "table of "+label) != (answers != "") {
+			out := r.command(answers, append([]string{"key", "retire", label}, flags...)...)
+			if strings.Contains(out, told) != isTold || strings.Contains(out, "table of "+label) == slices.Contains(flags, "--misused") {
 				t.Errorf("with the answers %q, the command says: %s", answers, out)
 			}
 		}
 	}
-	atDesk := func(ticks ...string) func(string) {
+	atDesk := func(unticked ...string) func(string) {
 		return func(label string) {
 			b := newTab(t).awaits(home+"start", label).shows(say("start.retire.cards.hint")).tick(label)
-			for _, box := range ticks {
-				b.tick(box)
+			for _, box := range unticked {
+				b.untick(box)
 			}
 			b.press(say("start.retire")).attach(say("start.file"), "recovery.key", string(read(t, pilot.KeyFile(r.dir, "recovery")))).
 				press(say("start.approve.button")).shows(say("start.approve.done"))
@@ -118,11 +119,12 @@ func TestWhoeverRetiresAKeyMaySignItsCardsAnew(t *testing.T) {
 		retire    func(label string)
 		isVouched bool
 	}{
-		{"officer-2", inTerminal("", true), false},
+		{"officer-2", inTerminal("", true, "--misused"), false},
 		{"officer-3", inTerminal("y\nn\n", true), false},
-		{"officer-4", inTerminal("y\ny\n", false), true},
-		{"officer-5", atDesk(), false},
-		{"officer-6", atDesk(say("start.retire.cards")), true},
+		{"officer-4", inTerminal("y\n\n", false), true},
+		{"officer-5", atDesk(say("start.retire.cards")), false},
+		{"officer-6", atDesk(), true},
+		{"officer-7", inTerminal("", false, "--yes"), true},
 	} {
 		colleague := r.addColleague(way.label)
 		way.retire(way.label)

@@ -50,6 +50,12 @@ func (b *tab) tick(label string) *tab {
 	return b
 }
 
+func (b *tab) untick(label string) *tab {
+	b.t.Helper()
+	setAttr(b.field(b.doc, label), "checked", "")
+	return b
+}
+
 // counts fails unless the page begins with these sums.
 func (b *tab) counts(want string) *tab {
 	b.t.Helper()

@@ -32,6 +32,7 @@ type signing struct {
 	workspace                    string // only the commands about a city's own entry have a flag for it
 	keys                         []string
 	yes, acceptEnd, leaving      bool
+	isMisused                    bool // see misusedFlag
 }
 
 func (s *signing) flags(cmd *cobra.Command) {

@@ -55,13 +55,14 @@ Nothing in it is secret. The label names the office, never a person: officer-3.`
 		Long: `Ends the key of an officer of your city. What it signed so far stays true;
 nothing that it signs from now on counts. It can't be undone: the officer asks
 for a new key.`,
-		Example: "  cityproof key retire officer-3 --reason \"a stolen laptop\"",
+		Example: "  cityproof key retire officer-3 --reason \"a stolen laptop\" --misused",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ret.drop = args
 			return changeEntry(cmd.Context(), a, &ret)
 		},
 	}
 	ret.flags(retire)
+	ret.misusedFlag(retire)
 	cmd.AddCommand(request, keyApproveCommand(a), retire, keyDoctorCommand(a), keyProtectCommand(a), keyFromSheetCommand(a))
 	return cmd
 }
@@ -115,6 +116,7 @@ same way. The second signature submits the request to the registry.`,
 		},
 	}
 	s.flags(cmd)
+	s.misusedFlag(cmd)
 	return cmd
 }
 

@@ -77,6 +77,7 @@ it will start with all entries of the old one. Then give its node.yaml as
 		RunE: func(cmd *cobra.Command, _ []string) error { return changeEntry(cmd.Context(), a, &c) },
 	}
 	c.flags(change)
+	c.misusedFlag(change)
 	f := change.Flags()
 	f.StringVar(&c.config, "config", "", "your node's configuration `file`: it says which city, and which log")
 	f.StringArrayVar(&c.set, "set", nil, "`field=value`: name, address, grpc, operator, region (repeat)")

@@ -5,6 +5,9 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/alliance/act"
 	"github.com/cityproof/cityproof/internal/alliance/roster"
@@ -15,8 +18,13 @@ import (
 	"github.com/cityproof/cityproof/internal/office/membership"
 )
 
-// sayFateOfCards follows an act that retires officers' keys or moves a log. If a person has signed a
-// retirement with a key that stays, she is offered to sign the cards of the retired ones anew.
+// misusedFlag adds the flag of the commands that may retire an officer's key.
+func (s *signing) misusedFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&s.isMisused, "misused", false, "a retired key may have been misused: don't sign its tables' cards anew")
+}
+
+// sayFateOfCards follows an act that retires officers' keys or moves a log. If somebody has signed a
+// retirement with a key that stays, that key signs the cards of the retired ones anew, unless she says no.
 // It comes last and never fails, so that nothing holds up the end of a stolen key.
 func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Member, p *membership.Paper, signers []*signingkey.Key) {
 	if m == nil {
@@ -34,12 +42,12 @@ func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Membe
 		isOwn := func(other ed25519.PublicKey) bool { return other.Equal(k.Signer().Public()) }
 		return slices.ContainsFunc(m.Officers(), isOwn) && !slices.ContainsFunc(retired, isOwn)
 	}
-	if i := slices.IndexFunc(signers, stays); i >= 0 && a.Terminal && !s.yes {
+	if i := slices.IndexFunc(signers, stays); i >= 0 && !s.isMisused {
 		isSettled, err := offerCards(ctx, a, s, m.ID(), signers[i], retired)
 		if isSettled {
 			return
 		}
-		if err != nil {
+		if err != nil && a.Terminal {
 			a.Note("%s", term.Hang("note: ", "the cards of tables can't be signed anew here: "+term.Line(err.Error()), a.Width()))
 		}
 	}
@@ -73,10 +81,14 @@ func offerCards(ctx context.Context, a *app.App, s *signing, city string, own *s
 		for _, table := range tables {
 			a.Say("  %s", term.Line(table))
 		}
+		if s.yes || !a.Terminal {
+			a.Say("%s", a.Fit("Your key signs their cards anew, so those decisions go on counting."))
+			return true, nil
+		}
 		a.Say("%s", a.Fit("If you sign their cards with your key, those decisions go on counting. Don't, if somebody may have misused that key."))
 
-		var err error
-		isSettled, err = a.Agrees("Sign them anew?")
+		answer, err := a.Suggest(a.Out, "Sign them anew? [Y/n] ", "y")
+		isSettled = strings.EqualFold(answer, "y") || strings.EqualFold(answer, "yes")
 		return isSettled, err
 	})
 	return isSettled && err == nil, err

@@ -56,6 +56,8 @@ type keyPage struct {
 	Review    bool     // she is to look through them
 	WasServed bool     // one of these is on a server, and this desk is not
 	Approved  string   // the message that says how far a colleague's request has come
+	// LeavesCards says that she has sent a retirement without the tick that signs the cards anew.
+	LeavesCards bool
 }
 
 type choice struct {
@@ -74,6 +76,7 @@ func (v *Visit) Key() error {
 		v.Progress.back = strings.TrimPrefix(back, "/")
 	}
 	p := &keyPage{Folder: *v.Folder, Back: v.Base + "/" + v.Progress.back, Answer: v.Typed("answer")}
+	p.LeavesCards = (p.Answer == "retire" || p.Answer == "approve") && !v.R.PostForm.Has("cards")
 	offer, unread := v.lookAgain()
 	if offer != nil && !offer.Proven {
 		return v.compareAgain(offer)
@@ -205,7 +208,7 @@ func retireKeys(v *Visit, p *keyPage) (spare *signingkey.Key, err error) {
 	return spare, nil
 }
 
-// signCardsAnew follows a retirement if the officer has ticked that. A failure does not undo her request.
+// signCardsAnew follows a retirement unless the officer has taken that tick away. A failure does not undo her request.
 func (v *Visit) signCardsAnew(change *connect.KeyChange, own *signingkey.Key) {
 	if !v.R.PostForm.Has("cards") {
 		return

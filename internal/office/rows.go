@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -89,9 +90,18 @@ func readRun(id string, folders ...Folder) (run *update.Run, from Folder, err er
 // tickRows returns a part's unsigned drafts without the rows that get no tick. A script's code ticks the plain ones, and
 // checkCode asks for that once all parts are known.
 func (o *Office) tickRows(p *Part, rest []*draft.Draft, log Published) ([]*draft.Draft, error) {
-	if p.Run != nil || p.Copies || !slices.ContainsFunc(rest, update.IsOfTable) {
+	if p.Run != nil || p.Copies {
 		return rest, nil
 	}
+	if p.hasFile() {
+		if err := p.Folder.AddMargins(filepath.Base(p.Name), p.Data, rest); err != nil {
+			return nil, err
+		}
+	}
+	if !slices.ContainsFunc(rest, update.IsOfTable) {
+		return rest, nil
+	}
+
 	// Those that are signed already are reviewed again, so that the same code finishes the work.
 	all := slices.DeleteFunc(slices.Clone(p.Drafts), func(d *draft.Draft) bool { return d.Operation != declaration.Publish && !slices.Contains(rest, d) })
 	saved, err := savedIn(all, log, p.Folder, o.Home)
@@ -146,6 +156,9 @@ func (o *Office) leftOutOf(p *Part, review *update.Review) (isLeftOut map[string
 	return isLeftOut, nil
 }
 
+// hasFile reports whether the part was read from a file in its folder, and not composed.
+func (p *Part) hasFile() bool { return p.File != p.Name && p.Folder != "" }
+
 func (p *Part) leftOutKeys() (keys []string) {
 	for _, row := range p.LeftOut {
 		keys = append(keys, row.Key)
@@ -183,8 +196,14 @@ func (o *Office) checkCode(plan *Plan) error {
 	return misuse(ErrUnreviewed, "nothing was published. "+PublicFileAdvice+". Otherwise a person publishes it, with the command or at the desk")
 }
 
-// dropMargins takes the margins of a signed part's rows out of the files of their runs.
+// dropMargins takes the margins of a signed part's rows out of the files of their runs, and removes those of its places.
 func (o *Office) dropMargins(p *Part) error {
+	if p.hasFile() {
+		if err := p.Folder.WriteMargins(filepath.Base(p.Name), nil); err != nil {
+			return err
+		}
+	}
+
 	byRun := map[string][]string{}
 	for _, d := range p.Drafts {
 		if origin, hasOrigin := assumption.OriginOf(d); hasOrigin && p.Run == nil {

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// fromFileMark does for a draft that leaves its folder what its account does there. It lets the gate hold the draft's
-// places against those that are withheld or erased.
+// fromFileMark does for a draft that leaves its folder what its account does there. It has the draft's places
+// reviewed, and held against those that are withheld or erased.
 const fromFileMark = "# This draft has the rows of a file."
 
 // MarkFromFile returns a draft's content with that mark, if the draft has an account.

@@ -289,6 +289,7 @@ func (a *asker) takeMeaning(m *mapping.Mapping, col int, shown *Column, value st
 		return
 	case f == mapping.Unused && a.unchosen[head] && (!isOpen || !a.IsTrial):
 		m.Decide(c.Head, false)
+		a.Edits[c.Head] = mapping.Unused // The file may be read by its card again.
 	case !isOpen && m.IsGuess(c):
 		c.Vouch()
 	}

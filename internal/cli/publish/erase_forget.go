@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,8 +18,13 @@ import (
 
 // This file deals with what an erasure leaves behind: the officer's files, and the stop list.
 
-// sayFilesLeft lists the files in the workspace's folder that still have an erased text.
+// sayFilesLeft lists the files in the workspace's folder that still have an erased text. The desk's copies of
+// her tables are deleted, because they are none of her own files.
 func (p *Publisher) sayFilesLeft(a *app.App, traces erasure.Traces) {
+	if err := os.RemoveAll(a.Profile().BroughtFolder()); err != nil {
+		a.Note("%s", term.Hang("warning: ", "the desk's copies of your tables may still have the text: "+term.Line(err.Error()), a.Width()))
+	}
+
 	files, isWhole := traces.Search(p.home)
 	id := "stop.files"
 	if files == nil {

@@ -67,6 +67,9 @@ func (o *Officer) Close() {
 	o.Disconnect()
 }
 
+// BroughtFolder is that of her profile.
+func (o *Officer) BroughtFolder() string { return o.user.BroughtFolder() }
+
 func (o *Officer) nodeAddress() string { return cmp.Or(o.opts.Node, o.ws.Node) }
 
 // UncheckedError is what Officer.Dial returns if the node answers, but no checked connection can be

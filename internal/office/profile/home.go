@@ -36,6 +36,10 @@ func (p *Profile) home() string { return cmp.Or(p.Getenv("HOME"), p.Getenv("USER
 // CacheFile returns the path of a file in the user's cache folder, or "" if the user has none.
 func (p *Profile) CacheFile(name string) string { return p.UserFile("XDG_CACHE_HOME", ".cache", name) }
 
+// BroughtFolder returns the path of the folder in which the user's desks keep the tables that she has not finished,
+// or "" if she has no cache.
+func (p *Profile) BroughtFolder() string { return p.CacheFile("brought") }
+
 // UserFile returns a path in the folder that a variable names, or else in the usual one below the home.
 func (p *Profile) UserFile(variable, usual, name string) string {
 	if dir := p.Getenv(variable); dir != "" {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
@@ -231,11 +230,7 @@ func (v *visit) lineOf(line int, sheet string) words.Phrase {
 	if line == 0 {
 		return nil
 	}
-	at := v.Say("desk.account.line", "line", strconv.Itoa(line))
-	if sheet != "" {
-		return slices.Concat(words.Own(sheet, ""), words.Plain(" · "), at)
-	}
-	return at
+	return sayLine(v.Language, line, sheet)
 }
 
 func (v *visit) reasonOf(l importer.Left) words.Phrase {

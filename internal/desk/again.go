@@ -91,5 +91,5 @@ func (v *visit) resend(name string, signed func() (*office.Source, error), s *fr
 		v.Trouble = v.TroubleOf("desk.error.again", err)
 		return false
 	}
-	return v.publish(name, source, s)
+	return v.publish(name, source, s, nil)
 }

@@ -2,7 +2,6 @@ package desk_test
 
 import (
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -129,14 +128,12 @@ func TestDeskAndCommandGiveTheSameNotes(t *testing.T) {
 }
 
 func TestDeskAndCommandGiveTheSameNotesOnAnUpdate(t *testing.T) {
-	t.Chdir(t.TempDir()) // An update leaves its receipts where the command runs.
 	o := startDesk(t, false)
 	o.upload("register.csv", mixedRegister).fill("What kind of system", "mixed").makeDrafts().press("No time?").sign()
 	next := edited(mixedRegister, "Counts shoppers", "Counts shoppers. Call +31 20 555 0123.")
 
 	page := o.upload("register.csv", next).text()
-	asked := o.ask("import", "table", write(t, o.dir, "next.csv", []byte(next)), "--update", "--reason", "Review.",
-		"--workspace", filepath.Join(o.dir, "cityproof.yaml"), "--key", o.key, "--yes")
+	asked := o.command(next)
 	asked.exit(t, 0)
 	want := notesIn(asked.out)
 	if diff := cmp.Diff(want, notesIn(page)); diff != "" || len(want) == 0 {

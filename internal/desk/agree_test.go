@@ -273,7 +273,7 @@ func draftedRowsIn(t *testing.T, dir string) (all []any) {
 	t.Helper()
 	for _, content := range runsIn(t, dir) {
 		var run struct{ New any }
-		must(t, json.Unmarshal([]byte(content), &run))
+		must(t, json.NewDecoder(strings.NewReader(content)).Decode(&run)) // The margins follow.
 		all = append(all, run.New)
 	}
 	return all

@@ -21,6 +21,12 @@ import (
 	"github.com/cityproof/cityproof/internal/register/vocabulary"
 )
 
+// bringPage is the data of templates/bring.html.
+type bringPage struct {
+	MiB        int  // that a file may have
+	HasDropped bool // see Desk.hasDroppedTables
+}
+
 // bring takes a file: a colleague's draft, or a table of systems or of places.
 func (v *visit) bring() error {
 	status := http.StatusOK
@@ -31,11 +37,17 @@ func (v *visit) bring() error {
 		}
 		v.Trouble, status = v.uploadTrouble(err)
 	}
+	return showBring(v, status)
+}
+
+func showBring(v *visit, status int) error {
 	limit := importer.MaxInput
 	if v.Served != nil {
 		limit = frame.MaxServedUpload
 	}
-	return v.show(status, "bring", v.Say("desk.bring"), limit>>20)
+	page := bringPage{MiB: limit >> 20, HasDropped: v.desk.hasDroppedTables}
+	v.desk.hasDroppedTables = false
+	return v.show(status, "bring", v.Say("desk.bring"), page)
 }
 
 func (v *visit) take() error {
@@ -224,7 +236,7 @@ func (p *columnsPage) finish() error {
 	if s.IsTrial {
 		return p.showTrial()
 	}
-	save := func() (string, error) { return p.saveRows(workspace.NameOf(s.Name)) }
+	save := p.saveRows
 	if s.target != nil {
 		save = p.savePlaces
 	}
@@ -234,23 +246,21 @@ func (p *columnsPage) finish() error {
 		p.Trouble, status = p.saveTrouble(err)
 		return p.show(status)
 	}
-	p.desk.sheet = nil
+	p.desk.dropSheet()
 	if err := r.drafts.Commit(); err != nil {
 		return err
-	}
-	if noes := r.plan.NoesOfSites(); noes != nil {
-		return p.declinePlaces(s.target.nickname, noes, next)
 	}
 	return p.GoTo(next)
 }
 
-// saveRows saves the new systems under a name, or under a free one like it.
-func (p *columnsPage) saveRows(name string) (next string, err error) {
-	f := &file{visit: p.visit, name: p.freeName(p.city(whileWriting), name), rows: p.result.rows}
-	if err := p.desk.folder().WriteRun(p.result.drafts.Run); err != nil {
+// saveRows saves the rows of a first table under its file's name, or under a free one like it.
+func (p *columnsPage) saveRows() (next string, err error) {
+	r := p.result
+	f := &file{visit: p.visit, name: p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name)), rows: r.rows}
+	if err := p.desk.folder().WriteRun(r.drafts.Run); err != nil {
 		return "", err
 	}
-	return f.Link(""), f.saveWith(p.result.files, p.result.account)
+	return f.Link(""), f.saveWith(namedBy(r.rows.Batch().Drafts, r.drafts.Files), r.account)
 }
 
 // saveWith saves a draft with its new attachments, and with the account of the file that they all

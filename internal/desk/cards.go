@@ -7,12 +7,10 @@ import (
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
-	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -84,7 +82,7 @@ func (v *visit) showUnlock(status int) error {
 
 // unlock takes the form of that page.
 func (v *visit) unlock() error {
-	s := v.desk.sheet
+	s := currentSheet(v, "")
 	switch {
 	case v.desk.decision != nil:
 		return v.writeDecision(v.desk.decision)
@@ -107,18 +105,10 @@ func (v *visit) unlock() error {
 	}
 
 	s.wasUnlocked = true
+	if s.state.IsSettled {
+		return v.GoTo(v.Link("/update"))
+	}
 	return v.lead(s)
-}
-
-// decide gives the town a run that has nothing to sign, and leads to the differences that are left.
-func (v *visit) decide(s *sheet, run *update.Run) error {
-	return v.writeDecision(&decision{next: v.Link("/update"), write: func(ctx context.Context, o *office.Office) error {
-		err := o.Decide(ctx, run)
-		if err == nil {
-			s.NoteDecided(run)
-		}
-		return err
-	}})
 }
 
 // canDecide reports whether whoever sits at the desk has a key with which to write a card.
@@ -164,28 +154,11 @@ func (v *visit) decline(run *update.Run, next string) error {
 // key or the node, the table's next update in this folder does that.
 func (f *file) declineDraft(next string) error {
 	drafts := f.Batch.Drafts
-	isOfTable := slices.ContainsFunc(drafts, func(d *draft.Draft) bool {
-		_, hasOrigin := assumption.OriginOf(d)
-		return hasOrigin
-	})
-	if !isOfTable || !f.canDecide() || f.Offline() != nil {
+	if !slices.ContainsFunc(drafts, namesRun) || !f.canDecide() || f.Offline() != nil {
 		return f.GoTo(next)
 	}
 	return f.writeDecision(&decision{next: next, write: func(ctx context.Context, o *office.Office) error {
 		if err := o.DeclineDrafts(ctx, drafts); !errors.Is(err, office.ErrNoCards) {
-			return err
-		}
-		return nil
-	}})
-}
-
-// declinePlaces tells the town of the rows that a system's file of places keeps out, and leads to the next page.
-func (v *visit) declinePlaces(system string, noes *update.Card, next string) error {
-	if !v.canDecide() || v.Offline() != nil {
-		return v.GoTo(next)
-	}
-	return v.writeDecision(&decision{next: next, write: func(ctx context.Context, o *office.Office) error {
-		if err := o.DeclinePlaces(ctx, system, noes); !errors.Is(err, office.ErrNoCards) {
 			return err
 		}
 		return nil

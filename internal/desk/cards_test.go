@@ -143,8 +143,8 @@ func TestALockedDeskKeepsADecisionWithNothingToSign(t *testing.T) {
 	next := edited(ownRegister, "Status\n", "Status;Xq\n", "use\n", "use;x\n")
 
 	b := o.upload("register.csv", next).shows("Xq").makeDrafts().once(say("table.decide"))
-	b.typePassphrase("wrong").press("Continue").shows(say("desk.wrong.passphrase"))
-	b.typePassphrase(passphrase).press("Continue").shows(say("update.same"))
+	b.typePassphrase("wrong").press(say("table.decide.title")).shows(say("desk.wrong.passphrase"))
+	b.typePassphrase(passphrase).press(say("table.decide.title")).shows(say("update.same")).lacks(say("table.decide"))
 	if !slices.Equal(before, o.records()) {
 		t.Error("the decision has changed a record")
 	}
@@ -163,7 +163,7 @@ func TestAnOutdatedCardSignsNothing(t *testing.T) {
 
 	o.moveToNewFolder()
 	b := o.upload("register.csv", ownRegister).typePassphrase(passphrase).press("Continue").press(say("update.columns"))
-	b.means(3, "").makeDrafts().shows(say("table.decide")).typePassphrase(passphrase).press("Continue")
+	b.means(3, "").makeDrafts().shows(say("table.decide")).typePassphrase(passphrase).press(say("table.decide.title"))
 
 	stale.because("A new supplier.").typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("update.outdated"))
 	if stale.status == http.StatusOK || !slices.Equal(before, o.records()) {
@@ -187,7 +187,7 @@ func TestANoToAllRowsHoldsThemInEveryFolder(t *testing.T) {
 	o.bringCameras(ownRegister).choose(say("rows.public"), "No").makeDrafts()
 
 	o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
-	o.command(ownRegister, "--mapping", o.allPublic("table: another\n"), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+	o.command(ownRegister, "--mapping", o.allPublic("table: another\n")).exit(t, 0, "Nothing to publish")
 }
 
 func TestADraftForFilingsIsHeldInEveryFolderUntilItIsSigned(t *testing.T) {
@@ -196,7 +196,7 @@ func TestADraftForFilingsIsHeldInEveryFolderUntilItIsSigned(t *testing.T) {
 
 	own := o.dir
 	o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
-	o.command(ownRegister, "--mapping", o.allPublic(""), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish")
+	o.command(ownRegister, "--mapping", o.allPublic("")).exit(t, 0, "Nothing to publish")
 
 	o.dir = own
 	before := o.records()
@@ -213,20 +213,6 @@ func TestAColumnStaysPrivateAlthoughSheSignsNothing(t *testing.T) {
 	o.upload("register.csv", next).press(say("update.columns")).means(3, "").makeDrafts().shows(say("desk.sign.button"))
 
 	o.moveToNewFolder()
-	if b := o.upload("register.csv", next).shows(say("desk.sign.button")); strings.Contains(b.text(), "Secret Ltd") {
-		t.Errorf("a colleague is offered the private cell:\n%s", b.text())
-	}
-}
-
-func TestADraftThatItsTableHasOvertakenNeedsATick(t *testing.T) {
-	t.Parallel()
-	o := startDesk(t, false)
-	before := o.records()
-	old := o.bringCameras(ownRegister).makeDrafts().finishTable().press("Check and sign")
-	o.upload("register.csv", edited(ownRegister, "Owl Ltd", "Another Ltd"))
-
-	old.press(say("desk.sign.button")).shows("has changed in your table", "all the same")
-	if !slices.Equal(before, o.records()) {
-		t.Errorf("the draft is published:\n%s", o.records())
-	}
+	o.upload("register.csv", next).once("Secret Ltd").shows(say("ticks.margin") + " Vendor: Secret Ltd").because("On trial.").sign()
+	o.hides("Secret Ltd")
 }

@@ -47,6 +47,7 @@ type checkPage struct {
 	Told           words.Phrase // which other cities will see the report
 	Suspends       []task       // the systems whose status a notice of suspension leaves as it is
 	Shared         []words.Phrase
+	Review         *draftReview   // nil unless it can be signed, and has rows or places from a table
 	Signing        *frame.Signing // nil while the draft can't be signed
 
 	reviewed         interview.Review
@@ -248,14 +249,18 @@ func (v *visit) check() error {
 		return v.GoTo(f.Link("/table"))
 	}
 	if p.findProblems(); p.Problems == nil && v.Offline() == nil && f.row == "" && !f.IsFilingsOnly() {
-		p.Signing = v.signing(f.seal())
-		offerAllowing(v, p.Signing, p.erased)
+		if err := p.offerSigning(); err != nil {
+			return err
+		}
 	}
 	if v.Posted() {
+		if v.R.PostForm.Has(tickField) {
+			keepTicks(v, name)
+		}
 		if v.Offline() != nil { // The page advises a reload. Redirect, so that a reload can't sign.
 			return v.GoTo(f.Link("/check") + "#offline")
 		}
-		signed, err := f.sign(p.Signing)
+		signed, err := f.sign(p.Signing, p.Review)
 		if err != nil {
 			return err
 		}
@@ -273,6 +278,28 @@ func (v *visit) check() error {
 	return v.show(status, "check", p.title(), p)
 }
 
+// offerSigning adds the form that signs, with the review of the rows that come from a table.
+func (p *checkPage) offerSigning() error {
+	rows, err := readReview(p.file)
+	if err != nil {
+		return err
+	}
+
+	seal := p.seal()
+	if rows != nil {
+		seal = sealOf([]byte(seal + rows.Code()))
+	}
+	p.Signing = p.signing(seal)
+	offerAllowing(p.visit, p.Signing, p.erased)
+	if rows != nil && p.Signing != nil {
+		p.Review = draftReviewOf(p.Language, p.CityName(), rows, ticksFor(p.visit, p.name, seal))
+	}
+	return nil
+}
+
+// TicksLink returns the address to which ticks.js sends her ticks.
+func (p *checkPage) TicksLink() string { return p.visit.Link("/ticks", "of", p.name) }
+
 // describe adds all that the officer should read before signing.
 func (p *checkPage) describe() error {
 	p.addReview()
@@ -280,7 +307,7 @@ func (p *checkPage) describe() error {
 		p.Name = p.Say("office.checks")
 		return nil
 	}
-	p.Contents = p.contents()
+	p.Contents = p.contents(p.Review != nil)
 	p.Plot = p.plot()
 	if p.IsTable() {
 		var assumed []answer

@@ -143,7 +143,7 @@ func (v *visit) takeAnswers(files []upload) (taken bool, err error) {
 	}
 	refuse := func(id string, name string) (bool, error) {
 		v.Trouble = &frame.Trouble{Text: v.Say(id, "file", words.Own(name, ""))}
-		return true, v.show(http.StatusUnprocessableEntity, "bring", v.Say("desk.bring"), importer.MaxInput>>20)
+		return true, showBring(v, http.StatusUnprocessableEntity)
 	}
 	if books == nil && len(files) > 1 {
 		return refuse("colleague.error.several", "")

@@ -18,7 +18,7 @@ import (
 // columns takes what the officer says about the uploaded table. It makes the drafts once the page
 // that was sent has shown their account. Until then it shows that page again.
 func (v *visit) columns() error {
-	s, form := v.desk.sheet, v.R.PostForm
+	s, form := currentSheet(v, v.R.URL.Query().Get("sheet")), v.R.PostForm
 	if form.Has(unlockField) {
 		return v.unlock()
 	}
@@ -32,6 +32,9 @@ func (v *visit) columns() error {
 		}
 		return p.show(http.StatusOK)
 	}
+	if s.unreplayed != nil { // Her form follows the earlier ones.
+		v.newColumnsPage(s)
+	}
 	isProgram := !form.Has("shown") // It sends only case and column, and reads no account.
 	switch {
 	case isProgram && (s.Table() == nil || len(form["column"]) != len(s.Table().Columns)):
@@ -40,14 +43,13 @@ func (v *visit) columns() error {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.stale")}
 		return v.newColumnsPage(s).show(http.StatusConflict)
 	}
-	s.isSettled, s.HasPerson, s.Options.Declared = false, true, v.declared()
+	s.state.IsSettled, s.HasPerson, s.Options.Declared = false, true, v.declared()
 	if isProgram {
 		s.leaveToProgram()
 	}
 	s.replace = form.Has("replace")
 	table := s.TableName()
-	_ = s.ForgetPrivateSites() // If that fails, her earlier no still counts.
-	if err := s.AnswerAll(s.answersOf(v.Language, form)); err != nil {
+	if err := s.answer(s.answersOf(v.Language, form)); err != nil {
 		v.Trouble = v.TroubleOf("desk.columns.unread", err)
 		p := v.newColumnsPage(s)
 		p.isUnread = true
@@ -57,11 +59,6 @@ func (v *visit) columns() error {
 		return v.GoTo(v.Link("/columns/rows"))
 	}
 	p := v.newColumnsPage(s)
-	if p.result != nil && p.GivesNothing() {
-		if err := p.result.plan.NotePrivateSites(); err != nil {
-			return err
-		}
-	}
 	switch {
 	case form.Has("again"), s.TableName() != table && !isProgram: // She has not seen the columns of that table.
 		return p.show(http.StatusOK)

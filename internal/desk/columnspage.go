@@ -24,8 +24,9 @@ type columnsPage struct {
 	Form     string // see sheet.layout
 	// Shown identifies the account and the questions of the page. No draft is made before the
 	// officer has sent a page with the same ones.
-	Shown string
-	IsNew bool // the page is shown again, because the choices have changed the account
+	Shown      string
+	IsRestored bool // see sheet
+	IsNew      bool // the page is shown again, because the choices have changed the account
 
 	// Continues says which published records the table continues, or is nil.
 	Continues words.Phrase
@@ -88,10 +89,24 @@ func (s *sheet) layout() string {
 	if s.Table() != nil {
 		columns = s.Table().Columns
 	}
-	return sealOf(fmt.Append(nil, s.id, s.TableName(), columns, s.Mapping().Rows, s.Owners()))
+	return sealOf(fmt.Append(nil, s.state.ID, s.TableName(), columns, s.Mapping().Rows, s.Owners()))
 }
 
+// newColumnsPage first gives a sheet that was read anew all that she has said about it.
 func (v *visit) newColumnsPage(s *sheet) *columnsPage {
+	for {
+		p := columnsPageOf(v, s)
+		var plan *tables.Plan
+		if p.Lacks == nil {
+			plan = p.result.plan
+		}
+		if p.isUncompared || p.isLocked || !s.replayNext(plan) {
+			return p
+		}
+	}
+}
+
+func columnsPageOf(v *visit, s *sheet) *columnsPage {
 	p := &columnsPage{visit: v, sheet: s, File: s.Name}
 	var plan *tables.Plan
 	if p.Lacks = p.settle(); p.Lacks == nil {
@@ -145,6 +160,11 @@ func (p *columnsPage) settle() *frame.Trouble {
 	return nil
 }
 
+// isUpdate reports whether the sheet continues published records, or may do so.
+func (p *columnsPage) isUpdate() bool {
+	return p.isUncompared || p.Lacks == nil && p.result.isUpdate()
+}
+
 // needsPerson reports whether the officer must see this page, even if the table was brought before.
 // What is unsure about the file does not matter while nothing changes.
 func (p *columnsPage) needsPerson() bool {
@@ -165,6 +185,7 @@ func (p *columnsPage) show(status int) error {
 		return p.showUnlock(status)
 	}
 
+	p.IsRestored, p.sheet.isRestored = p.sheet.isRestored, false
 	title := p.Say("desk.columns.how")
 	if p.sheet.HasColumns() {
 		title = p.Say("desk.columns")

@@ -35,7 +35,7 @@ type publicRow struct {
 
 // showAllRows shows one part of the rows that her choices let out, with their public cells uncut.
 func showAllRows(v *visit) error {
-	s := v.desk.sheet
+	s := currentSheet(v, "")
 	if s == nil || !s.HasColumns() {
 		return v.GoTo(v.Link("/columns"))
 	}

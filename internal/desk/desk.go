@@ -96,6 +96,8 @@ type Desk struct {
 	final    map[string]bool           // the drafts whose receipts the witnesses have signed
 	finished map[string]bool           // see countFinished
 	erasures map[string]*erasureResult // by record
+	// hasDroppedTables says that an erasure has taken a table that she had brought, and that no page has said so yet.
+	hasDroppedTables bool
 }
 
 // inOffice calls f with the officer's office. The request's passphrase opens the key.
@@ -206,6 +208,7 @@ func (d *Desk) serve(w http.ResponseWriter, r *http.Request, to route) {
 	if err == nil {
 		defer recountDrafts(v)()
 		defer d.forgetErased() // Signing reads the log too.
+		defer d.keepSheet()
 		err = unlessOvertaken(v, page)
 	}
 	if err != nil {

@@ -357,9 +357,9 @@ func TestDeskImportsWhatTheFileSays(t *testing.T) {
 			fill("Each row is", "systems").press("Show what").fill("What kind of system", "camera", "Name", "name", "East", "longitude", "North", "latitude").makeDrafts()
 	}
 	const known = "Station Square cameras,4.1,52.1\n"
-	bring(known + "North Gate,-2.28,53.45\n").shows(say("update.title")).press(say("update.new.go")).toQuestions().shows("0 of 1 drafts")
-	saved := string(read(t, filepath.Join(o.dir, "list-new.yaml")))
-	if !regexp.MustCompile(`latitude(: "?53.45|_e7: 534500000)`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
+	bring(known+"North Gate,-2.28,53.45\n").shows(say("update.title"), "The record dep/1 has this name").tick("North Gate").sign()
+	saved := string(read(t, filepath.Join(o.dir, "list.yaml")))
+	if strings.Contains(saved, "Station Square") || !regexp.MustCompile(`latitude(: "?53.45|_e7: 534500000)`).MatchString(saved) || strings.Contains(saved, "Municipalities Act") || strings.Contains(saved, "Public space office") {
 		t.Errorf("the draft is\n%s", saved)
 	}
 }

@@ -2,6 +2,7 @@ package desk
 
 import (
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/audit/receipt"
@@ -48,11 +49,12 @@ func (v *visit) done() error {
 	key := signed.Statement.City + "/" + subject
 	many := v.desk.folder().Exists(name + workspace.ExtReceipt + "s")
 	p := donePage{r.Proof.Index, v.desk.final[name] || r.Authority != nil, many, v.Public("/records/" + key), v.Link("/drafts/"+name+"/file", "receipt", "1"), nil}
+	isOfTable := v.desk.folder().Exists(name + workspace.ExtAccount) // Its new rows may stand behind its changes.
+	if (signed.Statement.Provenance == declaration.ImportedByCity || isOfTable) && v.HasImports() {
+		later := link{v.Say("desk.action.continue"), v.Link("/complete")}
+		p.Next = append(p.Next, task{Title: v.Say("complete.later"), Action: later})
+	}
 	if record := city.Find(subject); record != nil && record.Stands() {
-		if record.Statement.Provenance == declaration.ImportedByCity && v.HasImports() {
-			later := link{v.Say("desk.action.continue"), v.Link("/complete")}
-			p.Next = append(p.Next, task{Title: v.Say("complete.later"), Action: later})
-		}
 		d := record.Body.GetDeployment()
 		if d.GetSensesPeople() > 1 {
 			sign := task{Title: v.Say("desk.done.sign"), Action: link{v.Say("desk.action.print"), p.Page + "/sign"}}
@@ -66,6 +68,10 @@ func (v *visit) done() error {
 			p.Next = append(p.Next, v.task(city, v.desk.book, m))
 		}
 	}
-	p.Next = append(v.afterUpdate(name), p.Next...)
+	for _, t := range v.desk.broughtTables() {
+		if t.SignedAs == name {
+			p.Next = slices.Insert(p.Next, 0, broughtTask(v.Language, t, v.Link("/update", "sheet", t.ID)))
+		}
+	}
 	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)
 }

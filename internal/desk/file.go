@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -54,15 +53,12 @@ func (v *visit) saveTrouble(err error) (*frame.Trouble, int) {
 }
 
 // freeName returns a name for a new file that no file and no published record has.
-// Nor has a draft that name with one of some suffixes.
-func (v *visit) freeName(city *interview.City, name string, suffixes ...string) string {
+func (v *visit) freeName(city *interview.City, name string) string {
 	isTaken := func(n string) bool {
 		return !workspace.IsDraftName(n) || changeName.MatchString(n) || v.desk.folder().Exists(v.desk.folder().File(n)) || v.desk.folder().Exists(n+workspace.ExtReceipt) ||
 			v.desk.folder().Exists(n+workspace.ExtAccount) || v.desk.folder().Exists(n+workspace.ExtDiscarded) || v.desk.folder().IsFilingsOnly(n) || city.Find(n) != nil
 	}
-	return interview.Nickname(name, "", func(n string) bool {
-		return isTaken(n) || slices.ContainsFunc(suffixes, func(suffix string) bool { return v.desk.folder().Exists(v.desk.folder().File(n + suffix)) })
-	})
+	return interview.Nickname(name, "", isTaken)
 }
 
 // open reads a draft. age is how old the city's records may be.
@@ -250,7 +246,7 @@ func (v *visit) discard() error {
 		return err
 	}
 	if changeName.MatchString(name) { // The next change of the record gets the same name.
-		if err := d.writeAccounts(name, nil); err != nil {
+		if err := errors.Join(d.writeAccounts(name, nil), d.folder().WriteMargins(name, nil)); err != nil {
 			return err
 		}
 	}

@@ -31,6 +31,7 @@ type homePage struct {
 	Late, Soon, Later, Costly, Drafts []task
 	Unmet                             []task // like Costly, for the checks that no score counts
 	Kept                              []task // the drafts that are only for filings
+	Brought                           []task // the tables of which something is left to do
 	Requests                          []task // of the secretariat for a yearly report
 	Policies                          []task // that the secretariat has asked for
 	Reported                          []task // by other cities, about systems like this one's
@@ -107,6 +108,9 @@ func (v *visit) home() error {
 		return err
 	}
 	p.Drafts = append(v.unfinishedOrders(), p.Drafts...)
+	for _, t := range v.desk.broughtTables() {
+		p.Brought = append(p.Brought, broughtTask(v.Language, t, v.Link("/update", "sheet", t.ID)))
+	}
 	o := &owed{}
 	if p.Unknown = v.Offline(); p.Unknown == nil {
 		o, p.Unknown = v.readOwed(city)

@@ -27,6 +27,7 @@ type known struct {
 	officers    []ed25519.PublicKey
 	edition     edition // of records
 	drops       uint64  // see client.Replica.Drops
+	erasures    *int    // how many the log has ordered; nil until it was read
 	at          time.Time
 	err         error
 	stale       bool // the officer must compare a fingerprint
@@ -112,6 +113,8 @@ func (d *Desk) load(ctx context.Context, node *connect.Connection) (_ *connect.C
 		if err := k.take(ctx, node.Client, log); err != nil {
 			return node, err
 		}
+		d.warnOfKept(d.brought().removeOld())
+		d.dropErasedSheets(k.records)
 	}
 	k.city = node.Known().City
 	k.edition = now
@@ -180,6 +183,7 @@ func (d *Desk) look(ctx context.Context) {
 	}
 	defer d.mu.Unlock()
 
+	d.warnOfKept(d.brought().removeOld())
 	if d.known.edition.connection != nil {
 		brief, cancel := context.WithTimeout(ctx, patience)
 		defer cancel()

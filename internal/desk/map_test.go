@@ -187,7 +187,10 @@ func TestDeskShowsAListThatIsAttached(t *testing.T) {
 	b := o.visit("drafts/square/ask/what").attach(say("desk.upload.places"), "poles.csv", list).press("Continue")
 	for _, next := range []func(){func() {}, func() { b.makeDrafts().visit(o.home + "drafts/square/check") }} {
 		next()
-		b.shows("Far from the other places: 1 of 2,001", "Groningen", "km away").lacks("Pole 1999")
+		b.shows("Far from the other places: 1 of 2,001", "Groningen", "km away")
+		if isReview := strings.HasSuffix(b.url.Path, "/check"); strings.Contains(b.text(), "Pole 1999") != isReview {
+			t.Errorf("%s: want every place listed only where she signs", b.url.Path)
+		}
 		if got := len(b.plotted()); got != rows {
 			t.Errorf("%s: the map gets %d places, want %d", b.url.Path, got, rows)
 		}

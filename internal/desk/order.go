@@ -118,7 +118,7 @@ func (o *order) send(drafts []*draft.Draft) bool {
 	source.Stops = o.stops
 	source.ErasedWords = o.erasedWords
 	// The result of publish is of no use here, because the receipt may be that of an earlier order.
-	o.publish(o.fileName(), source, o.Signing)
+	o.publish(o.fileName(), source, o.Signing, nil)
 	return o.Trouble == nil && !o.Signing.Wrong || o.isUnfinished()
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/draft"
 	"github.com/cityproof/cityproof/internal/register/places"
 )
 
@@ -94,7 +95,34 @@ func (p *columnsPage) savePlaces() (next string, err error) {
 	if err != nil {
 		return "", err
 	}
+	if err := keepMargins(p.desk.folder(), t.name, system, p.result.plan.Report.Margins, p.sheet.replace || t.attached); err != nil {
+		return "", err
+	}
 	return f.Link("/ask/" + t.page), f.saveWith(files, p.result.account)
+}
+
+// keepMargins saves the margins of the places that a draft's system gets. With replaces, those of earlier files go.
+func keepMargins(folder workspace.Folder, name string, system *draft.Draft, margins []draft.Margin, replaces bool) error {
+	all, err := folder.Margins(name)
+	if err != nil {
+		return err
+	}
+
+	key := workspace.MarginsKey(system)
+	if replaces {
+		delete(all, key)
+	}
+	all[key] = append(all[key], margins...)
+	return folder.WriteMargins(name, all)
+}
+
+// shareMargins gives a draft that is split off another the same margins.
+func shareMargins(folder workspace.Folder, from, to string) error {
+	all, err := folder.Margins(from)
+	if err != nil {
+		return err
+	}
+	return folder.WriteMargins(to, all)
 }
 
 // isBroughtAgain reports whether the sheet has a place that the draft got from an earlier file. It is then more likely

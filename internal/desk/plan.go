@@ -11,7 +11,6 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/client"
-	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -27,15 +26,11 @@ type result struct {
 	plan    *tables.Plan
 	drafts  *tables.Drafts
 	account *account
-	rows    interview.Table // the new systems
-	files   []importer.File // that the rows name
+	// wasAsked says that the table is new to the town, so that she has answered for all its rows at once.
+	wasAsked bool
+	rows     interview.Table // of a first table
 	// drafted names the drafts that have a new row of an update already, by the row's line.
 	drafted map[int]string
-	// offered are the rows that wait and have a box, ticked the keys of those that the form ticks, and
-	// unoffered counts those for which the page has no room.
-	offered   []update.Row
-	ticked    []string
-	unoffered int
 }
 
 // errUncompared says that a table which was brought before can't be compared with the city's
@@ -51,40 +46,42 @@ func resultOf(v *visit, s *sheet) (*result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &result{plan: plan}
-	if plan.IsCompared && (plan.Known > 0 || plan.Doubtful != nil || plan.Private != nil) {
+	r := &result{plan: plan, wasAsked: !s.HasCard() && !s.MayAdopt()}
+	if plan.IsCompared && (r.continuesTable() || plan.Private != nil) {
 		r.drafted = draftedRows(v, s, plan)
-		r.offered, r.unoffered = offeredRows(s, plan, r.drafted)
-		r.ticked = tickedIn(v.R.PostForm, s, r)
 	}
-	drafts, err := draftsOf(plan, update.Choices{Confirm: r.ticked})
-	if err != nil {
+	s.hasErasedWords = mayHaveErasedWords(plan)
+
+	// These drafts are those of a first table, which she completes and reviews before she signs them.
+	if r.drafts, err = plan.Drafts(tables.Choices{Choices: update.Choices{Reason: anyReason}, CompletesNewRows: true}); err != nil {
 		return nil, err
 	}
-	r.drafts, r.account = drafts, newAccount(s, plan)
-	if s.IsSites {
+	r.account = newAccount(s, plan)
+	if s.IsSites || r.isUpdate() {
 		return r, nil
 	}
 
-	r.take(v, drafts)
-	if !r.isUpdate() {
-		r.account.count(r.rows)
+	if len(r.drafts.New) > 0 {
+		r.rows = interview.Of(v.city(whileWriting), v.Language, r.drafts.New).Table()
 	}
+	r.account.count(r.rows)
 	return r, nil
 }
 
-// take makes the result's new rows those of some drafts of its plan.
-func (r *result) take(v *visit, drafts *tables.Drafts) {
-	r.drafts, r.rows, r.files = drafts, nil, nil
-	if len(drafts.New) > 0 {
-		r.rows = interview.Of(v.city(whileWriting), v.Language, drafts.New).Table()
+// mayHaveErasedWords reports whether a row has words of the stop list, or is that of a record from which some were erased.
+func mayHaveErasedWords(plan *tables.Plan) bool {
+	hasWords := func(row update.Row) bool { return row.Erased != nil || row.Doubt == update.MayBePrivate }
+	isOfErased := func(n update.Note) bool {
+		return slices.Contains([]update.Why{update.Erased, update.Omitted, update.Lookalike}, n.Why)
 	}
-	if r.isUpdate() {
-		r.leaveDrafted()
-	}
-	if r.rows != nil {
-		r.files = namedBy(r.rows.Batch().Drafts, drafts.Files)
-	}
+	return slices.ContainsFunc(slices.Concat(plan.Rows, plan.Doubtful), hasWords) || slices.ContainsFunc(plan.Notes, isOfErased)
+}
+
+// continuesTable reports whether the rows of a plan that IsCompared need the page of an update. That of a first table
+// has no room for records, and for no warning but a mark.
+func (r *result) continuesTable() bool {
+	waits := slices.ContainsFunc(r.plan.Doubtful, func(row update.Row) bool { return row.Doubt != update.Marked })
+	return r.plan.Known > 0 || r.plan.Count(update.Missing) > 0 || waits || !r.wasAsked && r.plan.HasNewRows()
 }
 
 // planOf returns a sheet's plan. Without the node, all rows of a table that the desk has never seen
@@ -110,7 +107,7 @@ func planOf(v *visit, s *sheet) (*tables.Plan, error) {
 	}
 
 	plan, err := planIn(v, s, city)
-	if v.Offline() != nil && !s.IsSites && (city.History != nil || s.WasBrought || s.HasHeadsOfCard()) && !errors.Is(err, errAwaitsAnswer) {
+	if v.Offline() != nil && !s.IsSites && (city.History != nil || s.state.Table != "" || s.WasBrought || s.HasHeadsOfCard()) && !errors.Is(err, errAwaitsAnswer) {
 		return nil, errUncompared
 	}
 	return plan, err
@@ -134,16 +131,16 @@ func planIn(v *visit, s *sheet, city tables.City) (*tables.Plan, error) {
 // anyReason stands for the officer's reason while the drafts are only looked at.
 const anyReason = "The table has changed."
 
-// draftsOf returns a plan's drafts. At the desk, new rows go into a draft of their own.
+// draftsOf returns the drafts of an update. They are signed as they are.
 func draftsOf(plan *tables.Plan, c update.Choices) (*tables.Drafts, error) {
 	c.Reason = cmp.Or(c.Reason, anyReason)
-	return plan.Drafts(tables.Choices{Choices: c, CompletesNewRows: true})
+	return plan.Drafts(tables.Choices{Choices: c})
 }
 
 // isUpdate reports whether the sheet continues published records or private drafts, or may do so.
 func (r *result) isUpdate() bool {
 	isFiled := func(row update.Row) bool { return row.State != update.New || len(r.drafts.New) == 0 }
-	return r.plan.IsCompared && (r.plan.Known > 0 || r.plan.Doubtful != nil || slices.ContainsFunc(r.plan.Private, isFiled))
+	return r.plan.IsCompared && (r.continuesTable() || slices.ContainsFunc(r.plan.Private, isFiled))
 }
 
 // draftedRows names the unfinished drafts that have a new row from an earlier bringing, by its line.
@@ -175,19 +172,6 @@ func draftedRows(v *visit, s *sheet, plan *tables.Plan) map[int]string {
 		}
 	}
 	return drafted
-}
-
-// leaveDrafted takes the new rows out of a result that an unfinished draft has.
-func (r *result) leaveDrafted() {
-	var rest interview.Table
-	lines := r.drafts.Lines
-	for _, row := range r.rows {
-		if r.drafted[lines[0]] == "" {
-			rest = append(rest, row)
-		}
-		lines = lines[len(row.Drafts):]
-	}
-	r.rows = rest
 }
 
 // cityHistory implements tables.History. Most files need no earlier revision.

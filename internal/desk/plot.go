@@ -135,11 +135,11 @@ func (v *visit) attachmentsOf(d *draft.Draft) declaration.Getter {
 // plotSheet returns the places that a sheet gives, and keeps them for the page's map. Reading a
 // long table again would take as long as the page did.
 func (v *visit) plotSheet(s *sheet, r *result) *plot {
-	p := &plot{Source: v.Link("/columns/places", "sheet", s.id)}
+	p := &plot{Source: v.Link("/columns/places", "sheet", s.state.ID)}
 	p.add(nil, r.plan.Sites)
 	for _, row := range r.rows {
 		if d := row.System(); d != nil {
-			p.addSystem(row.Name(d.Body), d.Body, getterOf(r.files))
+			p.addSystem(row.Name(d.Body), d.Body, getterOf(r.drafts.Files))
 		}
 	}
 	s.plot = v.examine(p)
@@ -229,7 +229,7 @@ func (v *visit) draftPlaces() error {
 // sheetPlaces answers the map of the page that explains a sheet.
 func (v *visit) sheetPlaces() error {
 	s := v.desk.sheet
-	if s == nil || s.id != v.R.FormValue("sheet") {
+	if s == nil || s.state.ID != v.R.FormValue("sheet") {
 		return frame.ErrNotFound
 	}
 	return v.sendPlot(s.plot)

@@ -204,7 +204,8 @@ type content struct {
 }
 
 // contents lists every record of the draft, and the notices of its changes. Somebody else may have written the file, and hidden something behind its first record.
-func (f *file) contents() (out []content) {
+// With hasReview, it leaves the words of rows to that.
+func (f *file) contents(hasReview bool) (out []content) {
 	rowOf, lastReason := f.rows.RowOf(), ""
 	for i, d := range slices.Concat(f.Batch.Signed(), f.Batch.Notices()) {
 		c := content{Kind: words.Capital(f.Kind(string(d.Kind()))), Withdrawn: d.Operation == declaration.Withdraw}
@@ -237,7 +238,7 @@ func (f *file) contents() (out []content) {
 		eachTranslation(d.Body.ProtoReflect(), func(t *declarationv1.Text) {
 			add(t.GetLang(), words.Own(t.GetValue(), t.GetLang()))
 		})
-		if f.IsTable() && len(f.rows) > maxPreviews { // Not every row gets a page.
+		if f.IsTable() && len(f.rows) > maxPreviews && !hasReview { // Not every row gets a page.
 			for _, cell := range declaration.Words(d.Body) {
 				add(cell.Head, words.Own(cell.Value, d.Body.GetLanguage()))
 			}

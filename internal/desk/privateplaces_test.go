@@ -2,9 +2,11 @@ package desk_test
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -27,23 +29,26 @@ func TestAFileOfPlacesThatIsBroughtAgainReplacesItsOwn(t *testing.T) {
 	o.bringPlaces(refuge).press("Continue").shows("Refuge").lacks("Elm Close", "Police, 52")
 }
 
-func TestTheFolderRemembersANoToAllPlacesUntilItIsTakenBack(t *testing.T) {
+func TestThePlacesOfAFileAreReviewedBesideTheirMargins(t *testing.T) {
 	testenv.Variant(t)
-	t.Parallel()
 	o := startDesk(t, false)
+	t.Chdir(o.dir)
 	o.draftCameras()
-	write(t, o.dir, "export.csv", []byte(refuge))
-	typed := strings.NewReplacer("\nparties:", "\nsites: export.csv\nparties:", "station-square-cameras", "other").Replace(towntest.Cameras())
-	publish := func() ran {
-		return o.ask("publish", write(t, o.dir, "other.yaml", []byte(typed)), "--key", o.key, "--yes")
+	list := "Location,Latitude,Longitude,Xq\nRefuge,52.3611,4.8811,Undercover\n"
+	for i := range 12 {
+		list += fmt.Sprintf("Pole %c,52.37%d1,4.89,\n", 'A'+i, 10+i)
 	}
+	o.bringPlaces(list).makeDrafts()
+	o.ask("publish", "station-square-cameras.yaml", "--key", o.key, "--yes").exit(t, 2, "nobody has read")
 
-	b := o.bringPlaces(refuge).choose("be public", "publish none").press("Continue").shows("may become public: 0 of 1")
-	if r := publish(); r.code != 2 || !strings.Contains(r.out, `"Refuge" was left out`) {
-		t.Fatalf("after her no, a script gives %+v", r)
+	b := o.visit("drafts/station-square-cameras/check").shows(say("ticks.warned", "count", "1"), "Xq: Undercover")
+	b.isTicked("Pole A", "Pole B").isUnticked("Refuge").untick("Pole B").sign()
+	if text, _ := o.publicText(); !strings.Contains(text, "Pole A") || regexp.MustCompile("Refuge|Undercover|Pole B").MatchString(text) {
+		t.Errorf("want only the ticked places:\n%s", text)
 	}
-	b.choose("be public", "Yes").press("Continue").press("Continue").shows("Refuge, 52.36")
-	publish().exit(t, 0)
+	if left, _ := filepath.Glob("*.margins"); left != nil {
+		t.Errorf("the draft is signed, and the folder has %v", left)
+	}
 }
 
 func TestAQuestionAboutTheEncodingLetsNoGuessAddAColumn(t *testing.T) {
@@ -66,8 +71,8 @@ func TestAQuestionAboutTheEncodingLetsNoGuessAddAColumn(t *testing.T) {
 
 func TestADraftThatIsHandedOverStillWaitsForWithheldPlaces(t *testing.T) {
 	testenv.Variant(t)
-	t.Parallel()
 	o := startDesk(t, false)
+	t.Chdir(o.dir)
 	covert := strings.NewReplacer("station-square-cameras", "covert", "Station Square", "Covert",
 		"\nparties:", "\nsites: [{label: Refuge}]\nwithheld: {field_path: deployment.sites, reason: security}\nparties:").Replace(towntest.Cameras())
 	o.ask("publish", write(t, t.TempDir(), "covert.yaml", []byte(covert)), "--key", o.key, "--yes",
@@ -79,7 +84,10 @@ func TestADraftThatIsHandedOverStillWaitsForWithheldPlaces(t *testing.T) {
 	must(t, err)
 	content, err := io.ReadAll(resp.Body)
 	must(t, errors.Join(err, resp.Body.Close()))
-	r := o.ask("publish", write(t, t.TempDir(), "handed.yaml", content), "--key", o.key, "--yes", "--workspace", filepath.Join(o.dir, "cityproof.yaml"))
+	publish := []string{"publish", write(t, t.TempDir(), "handed.yaml", content), "--key", o.key, "--yes", "--workspace", filepath.Join(o.dir, "cityproof.yaml")}
+	unread := o.ask(publish...)
+	unread.exit(t, 2, "nobody has read")
+	r := o.ask(append(publish, unread.confirming()...)...)
 	if r.code != 2 || !strings.Contains(r.out, "dep/1 withholds") {
 		t.Errorf("a colleague's command gives %+v", r)
 	}

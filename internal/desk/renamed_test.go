@@ -43,7 +43,7 @@ func TestARenamedRowKeepsItsNumberByEveryWay(t *testing.T) {
 			b.answerTheTable()
 			b.counts("New2No longer in the file2Unchanged1").shows("Its name is like “Permit check (pilot)”.")
 			b.pair("new/permit-checker=dep/1", "new/waste-model=dep/1").press(say("renamed.show")).shows(say("renamed.twice"))
-			b.pair("", "new/waste-model=dep/2").press(say("update.new.go"))
+			b.pair("", "new/waste-model=dep/2").because("The review.").press(say("desk.sign.button"))
 			if records := strings.Join(o.records(), "\n"); strings.Contains(records, "Waste model") {
 				t.Fatalf("a change was signed before she saw it:\n%s", records)
 			}

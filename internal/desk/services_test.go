@@ -20,7 +20,7 @@ func TestDeskPublishesAndUpdatesATableOfServices(t *testing.T) {
 
 	o.upload("services.csv", services).shows(say("update.same"))
 	o.upload("services.csv", edited(services, "the rent.", "rent.")).counts("Changed1Unchanged1").because("Shorter.").sign()
-	o.command(services+"Burials;Book a grave.;Death;Parks;;Begraven;\n").exit(t, 2, "Burials")
+	o.unattended(services+"Burials;Book a grave.;Death;Parks;;Begraven;\n").exit(t, 2, "1 new", "nobody has read")
 	o.hides("Burials")
 }
 
@@ -46,7 +46,7 @@ func TestATranslationGoesOutOnlyByADecision(t *testing.T) {
 
 	o := startDesk(t, false)
 	o.command(plain, "--mapping", o.allPublic("")).exit(t, 0)
-	o.command(translated).exit(t, 2, "nobody has decided", "Description (Dutch)")
+	o.command(translated).exit(t, 0, "“Description (Dutch)” is new")
 	o.hides("rondes")
 	o.upload("register.csv", translated).shows("stays private").fill("Description (Dutch)", "summary.nl").makeDrafts().because("In Dutch too.").sign()
 	o.ask("show", "dep/1", "--json").exit(t, 0, "Plant rondes.")

@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/connect"
@@ -65,13 +66,18 @@ func (v *visit) signing(seal string) *frame.Signing {
 }
 
 // sign signs and sends the draft, if it is still the one that the page showed. It reports whether the draft is signed now,
-// even if it has not reached the log. s is nil if the draft can't be signed.
-func (f *file) sign(s *frame.Signing) (signed bool, err error) {
+// even if it has not reached the log. s is nil if the draft can't be signed, and rows unless the page has reviewed the
+// saved draft.
+func (f *file) sign(s *frame.Signing, rows *draftReview) (signed bool, err error) {
 	if s == nil && f.Notice != nil {
 		return false, nil
 	}
 	if s == nil || f.R.PostFormValue("seal") != s.Seal {
 		f.Trouble = &frame.Trouble{Text: f.Say("desk.error.changed")}
+		return false, nil
+	}
+	if rows != nil && rows.leavesNothing(f.Batch.Drafts) {
+		f.Trouble = &frame.Trouble{Text: f.Say("update.nothing")}
 		return false, nil
 	}
 	shown, err := f.Batch.Numbered()
@@ -81,12 +87,16 @@ func (f *file) sign(s *frame.Signing) (signed bool, err error) {
 	source := office.Shown(f.desk.folder().Path(f.desk.folder().File(f.name)), f.content, shown)
 	source.Run = f.run
 	f.desk.work.Load().result = f.visit.Link("/drafts/"+f.name+"/done", "awaited", "1")
-	published := f.publish(f.name, source, s)
-	return published || f.desk.folder().IsPending(f.name), nil
+	signed = f.publish(f.name, source, s, rows) || f.desk.folder().IsPending(f.name)
+	if signed {
+		f.desk.warnOfKept(f.desk.brought().remove(ticksFile(f.name)))
+	}
+	return signed, nil
 }
 
 // publish signs and sends a draft, and reports whether it is in the log. If not, it says why in Trouble or in s.
-func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bool {
+// rows may be nil.
+func (v *visit) publish(name string, source *office.Source, s *frame.Signing, rows *draftReview) bool {
 	const patience = 10 * time.Minute
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.R.Context()), patience) // Closing the page must not stop it halfway.
 	defer cancel()
@@ -98,6 +108,9 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 	err := v.inOffice(ctx, func(o *office.Office) error {
 		o.AllowSecrets = v.R.PostForm.Has("secrets")
 		o.Ask = answersIn(v.R.PostForm)
+		if rows != nil {
+			o.Tick = rows.tick
+		}
 		plan, err := o.Prepare(ctx, source)
 		if err != nil {
 			return err
@@ -122,6 +135,8 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing) bo
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.kept.repeated"), Items: []words.Phrase{words.Own(private.Error(), "en")}}
 	} else if trouble := v.tableTrouble(err); trouble != nil {
 		v.Trouble = trouble
+	} else if inList, ok := errors.AsType[*update.InListError](err); ok {
+		v.Trouble = &frame.Trouble{Text: v.Say("ticks.in_list", "line", v.lineOf(inList.Line, ""))}
 	} else if errors.Is(err, errUnanswered) {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.open")}
 	} else if errors.Is(err, office.ErrAssumed) {
@@ -146,7 +161,7 @@ func (v *visit) brokenRules(e *office.RulesError) *frame.Trouble {
 			why = v.Say("unsure.secret", "where", v.sayField(p.Field))
 		} else if p.Rule == office.RepeatedRule || p.Rule == office.TooSoonRule {
 			why = v.sayUncounted(city, p)
-		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule || p.Rule == office.OutdatedRule {
+		} else if p.Rule == office.ErasedRule || p.Rule == office.LeftOutRule || p.Rule == office.HiddenRule {
 			why = sayStopped(v, p)
 		}
 		t.Items = append(t.Items, v.Say("pages.pair", "name", city.Name(p.Draft.Body, v.Language), "value", why))

@@ -140,7 +140,7 @@ func offerAllowing(v *visit, s *frame.Signing, problems []office.Result) {
 		case len(s.Stopped) >= most+len(ticked):
 		case p.Rule == office.ErasedRule:
 			offer(p.Value, "stop.allow")
-		case p.Rule == office.LeftOutRule, p.Rule == office.OutdatedRule:
+		case p.Rule == office.LeftOutRule:
 			offer(p.Value, "stop.allow.row")
 		}
 	}
@@ -159,14 +159,11 @@ func stoppedIn(err error) []office.Result {
 
 // sayStopped says which erased words or which row a problem is about.
 func sayStopped(v *visit, p office.Result) words.Phrase {
-	if p.Rule == office.LeftOutRule && p.Field == office.AttachedField {
+	if p.Rule != office.ErasedRule && p.Field == office.AttachedField {
 		return v.Say("stop.found.file", "words", words.Own(p.Value, ""))
 	}
 	if p.Rule == office.LeftOutRule {
 		return v.Say("stop.found.row", "words", words.Own(p.Value, ""))
-	}
-	if p.Rule == office.OutdatedRule {
-		return v.Say("stop.found.outdated", "words", words.Own(p.Value, ""))
 	}
 	return v.Say("stop.found", "words", words.Own(p.Value, ""), "where", v.sayField(p.Field))
 }

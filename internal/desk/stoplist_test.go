@@ -40,11 +40,11 @@ func TestSuccessorsLockedDeskStopsAnUntickedRow(t *testing.T) {
 	o.upload("register.csv", next).shows(say("stop.notice.rows")).because("Review.").typePassphrase(passphrase).sign()
 
 	o.moveToNewFolder()
-	b := o.upload("register.csv", next).typePassphrase(passphrase).press("Continue").shows(say("update.same"), say("update.doubt.held"))
-	b.press(say("update.new.go")).shows(say("update.nothing"))
+	b := o.upload("register.csv", next).typePassphrase(passphrase).press("Continue").shows(say("update.same"), say("update.doubt.held.on", "date", inDays(0)))
+	b.typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("update.nothing"))
 	o.hides("Hidden")
 
-	b.tick("Hidden cameras").press(say("update.new.go")).toQuestions().finishTable().press("Check and sign").typePassphrase(passphrase).sign()
+	b.tick("Hidden cameras").typePassphrase(passphrase).sign()
 	o.ask("show", "dep/4").exit(t, 0, "Hidden cameras")
 }
 

@@ -404,6 +404,9 @@ func (f *file) splitOff(suffix, page string, moves func(row int) bool) error {
 		if err := f.desk.shareAccounts(f.name, to.name); err != nil {
 			return err
 		}
+		if err := shareMargins(f.desk.folder(), f.name, to.name); err != nil {
+			return err
+		}
 		if err := f.desk.folder().SetFilingsOnly(to.name, f.IsFilingsOnly()); err != nil {
 			return err
 		}

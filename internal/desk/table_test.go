@@ -141,11 +141,12 @@ func TestDeskGoesOnWithSomeRowsOfATable(t *testing.T) {
 
 func TestDeskCompletesAnImportedRecordWithoutAChange(t *testing.T) {
 	testenv.Variant(t)
-	t.Parallel()
 	o := startDesk(t, false)
+	t.Chdir(o.dir) // The command writes its review there.
 	b := o.visit("bring").attach("Choose a file", "list.csv", "Name\nNorth Gate\n").press("Continue").
 		fill("What kind of system", "camera").makeDrafts().finishTable()
-	o.ask("publish", filepath.Join(o.dir, "list.yaml"), "--key", o.key, "--yes").exit(t, 0, "imported")
+	publish := []string{"publish", "list.yaml", "--key", o.key, "--yes"}
+	o.ask(append(publish, o.ask(publish...).confirming()...)...).exit(t, 0, "imported")
 	b.visit(o.home).press("Change: Complete imported records").shows("imported, not complete").press("Continue").
 		fill("What is your reason?", "We checked it.").press("Check what").shows("North Gate: video", say("desk.check.completes")).sign()
 	if home := o.tab().text(); strings.Contains(home, "Complete imported records") {

@@ -2,10 +2,8 @@ package desk_test
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/rand"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	mathrand "math/rand/v2"
 	"regexp"
@@ -29,7 +27,6 @@ type drawnRow struct {
 	marking       string
 	isWanted      bool // the officer would publish it
 	isNew, isGone bool
-	isRenamed     bool // A place then keeps only its point, and needs a yes.
 }
 
 // drawnTable is a table of one kind, whose last column is never published.
@@ -58,9 +55,6 @@ func (d drawnTable) csv() string {
 	return text
 }
 
-// waits reports whether a row needs a yes.
-func (d drawnTable) waits(r drawnRow) bool { return r.isNew || r.isRenamed && d.kind == "places" }
-
 // drawTwoYears returns a table whose rows are all open, and next year's. That has a changed row, a
 // renamed one, perhaps one less, and new ones in any place. Some of those are secret, with a mark or without.
 func drawTwoYears(r *mathrand.Rand, kind string) (first, next drawnTable) {
@@ -78,7 +72,6 @@ func drawTwoYears(r *mathrand.Rand, kind string) (first, next drawnTable) {
 	}
 	next.rows = slices.Clone(first.rows)
 	next.rows[0].text, next.rows[1].name, next.rows[2].isGone = word(), word(), r.IntN(2) == 0
-	next.rows[1].isRenamed = true
 	for i := range 3 + r.IntN(3) {
 		row := drawnRow{id: 20 + 3*i, name: word(), text: word(), marking: open, isNew: true, isWanted: i == 0 || i > 1 && r.IntN(2) == 0}
 		if i == 1 || !row.isWanted && r.IntN(2) == 0 {
@@ -122,10 +115,10 @@ func (o *workplace) bringInTerminal(d drawnTable) string {
 	var out bytes.Buffer
 	officer := &typist{shown: &out, answer: func(since string) string {
 		switch {
-		case strings.Contains(since, say("update.ticks")):
+		case strings.Contains(since, "Which of these rows may be public?"):
 			ticks := ""
 			for _, m := range listedRow.FindAllStringSubmatch(since, -1) {
-				if slices.ContainsFunc(d.rows, func(r drawnRow) bool { return r.name == m[2] && r.isWanted }) {
+				if !slices.ContainsFunc(d.rows, func(r drawnRow) bool { return r.name == m[2] && !r.isWanted }) {
 					ticks += " " + m[1]
 				}
 			}
@@ -150,17 +143,13 @@ func (o *workplace) bringAtDesk(d drawnTable) string {
 		b.visit(o.home + "drafts/list/check").sign()
 		return ""
 	}
-	shown := b.shows(say("update.ticks")).text()
+	shown := b.text()
 	for _, r := range d.rows {
-		if r.isNew && r.isWanted || r.isRenamed && d.kind == "places" {
+		if r.isNew && r.isWanted {
 			b.tick(r.name)
 		}
 	}
 	b.because("The review.").sign()
-	if d.kind != "places" {
-		b.press(say("update.new.go")).toQuestions()
-		b.visit(strings.TrimSuffix(b.url.String(), "/table") + "/check").sign()
-	}
 	return shown
 }
 
@@ -189,8 +178,7 @@ func (o *workplace) hasPublished(d drawnTable, goesOut func(drawnRow) bool) {
 	want := uint32(0)
 	for _, r := range d.rows {
 		isOut := !r.isNew || goesOut(r)
-		isNamed := isOut && (!d.waits(r) || goesOut(r))
-		if strings.Contains(text, r.name) != isNamed || strings.Contains(text, r.text) != isOut {
+		if strings.Contains(text, r.name) != isOut || strings.Contains(text, r.text) != isOut {
 			o.t.Errorf("the row %+v is public: want %t. The table:\n%s\nThe log: %s", r, isOut, d.csv(), text)
 		}
 		if isOut {
@@ -202,20 +190,17 @@ func (o *workplace) hasPublished(d drawnTable, goesOut func(drawnRow) bool) {
 	}
 }
 
-// unconfirmedBy runs the update as a script does, and returns the names of the rows that it holds.
-func (o *workplace) unconfirmedBy(d drawnTable, flags ...string) (names []string) {
+// bringByScript runs the update as a script does, and again with the code if it has written a review. It returns that review.
+func (o *workplace) bringByScript(d drawnTable) string {
 	o.t.Helper()
-	r := run(o.t, slices.Concat(o.updateArgs(d), []string{"--yes", "--json"}, flags)...)
-	var said struct{ Unconfirmed, Undecided []struct{ Name string } }
-	if err := json.NewDecoder(strings.NewReader(r.out[max(0, strings.Index(r.out, "{\n")):])).Decode(&said); err != nil {
-		o.t.Fatalf("%v:\n%s", err, r.out)
+	args := append(o.updateArgs(d), "--yes")
+	code := run(o.t, args...).confirming()
+	if code == nil {
+		return ""
 	}
-	r.exit(o.t, 2*min(1, len(said.Undecided)))
-
-	for _, row := range said.Unconfirmed {
-		names = append(names, row.Name)
-	}
-	return names
+	shown := string(read(o.t, "list.review.txt"))
+	run(o.t, append(args, code...)...)
+	return shown
 }
 
 func TestInTwoYearsOnlyTheRowsGoOutThatSheHasTicked(t *testing.T) {
@@ -234,39 +219,20 @@ func TestInTwoYearsOnlyTheRowsGoOutThatSheHasTicked(t *testing.T) {
 				o.empty()
 			}
 			goesOut := func(row drawnRow) bool { return row.isWanted }
-			if way == "script" && first.rows[0].marking == "" { // Nobody has seen a cell of that column.
-				run(t, append(o.updateArgs(next), "--yes")...).exit(t, 2, "nobody has decided", "Marking")
-				o.hasPublished(first, nil)
-				return
-			}
 			if way == "script" { // Her yes was saved as ask, which holds in every folder.
-				goesOut = func(drawnRow) bool { return false }
-				o.unconfirmedBy(next, "--withdraw-missing")
-			} else {
-				isShown(t, persons[way](next), next)
+				run(t, append(o.updateArgs(next), "--yes", "--confirm", "all")...).exit(t, 2, "nobody has read")
+				o.hasPublished(first, nil)
+				goesOut = func(row drawnRow) bool { return row.marking != "SECRET" }
+				persons[way] = o.bringByScript
 			}
+			isShown(t, persons[way](next), next)
 			o.hasPublished(next, goesOut)
 
-			held := o.unconfirmedBy(next) // The nightly job changes nothing of that.
+			o.bringByScript(next) // No code frees what she has kept out, or what is marked.
 			o.hasPublished(next, goesOut)
-			for _, row := range next.rows {
-				if slices.Contains(held, row.name) != (next.waits(row) && !goesOut(row)) {
-					t.Errorf("the job lists %q as unconfirmed, which is wrong for %+v", held, row)
-				}
-			}
 			if records := strings.Join(o.records(), "\n"); strings.Contains(records, "WITHDRAW") {
-				t.Errorf("a row is withdrawn while another is held:\n%s", records)
+				t.Errorf("a row is withdrawn without a yes:\n%s", records)
 			}
-			o.unconfirmedBy(next, "--confirm", "all")
-			o.hasPublished(next, func(row drawnRow) bool {
-				if way == "script" && row.marking == "SECRET" { // Nobody has seen its mark.
-					return false
-				}
-				if way == "script" { // While a row is missing, any new place may be that one.
-					return !row.isNew || kind != "places" || !slices.ContainsFunc(next.rows, func(r drawnRow) bool { return r.isGone })
-				}
-				return row.isWanted // What she has declined stays out.
-			})
 		})
 	}
 }
@@ -276,7 +242,7 @@ func isShown(t *testing.T, shown string, d drawnTable) {
 	t.Helper()
 	shown, marked := strings.Join(strings.Fields(shown), " "), 0
 	for _, row := range d.rows {
-		cells := regexp.MustCompile(row.name + `.{0,150}?` + row.text + `.{0,150}?` + cmp.Or(row.marking, "."))
+		cells := regexp.MustCompile(row.name + `.{0,150}?` + row.text + `.{0,150}?` + row.marking)
 		if row.isNew && !cells.MatchString(shown) {
 			t.Errorf("she was not shown %+v:\n%s", row, shown)
 		}
@@ -284,7 +250,7 @@ func isShown(t *testing.T, shown string, d drawnTable) {
 			marked++
 		}
 	}
-	if warnings := strings.Count(shown, "here, but in few or none"); warnings != marked {
+	if warnings := strings.Count(shown, "Few or none of the other rows"); warnings != marked {
 		t.Errorf("%d warnings for %d marked rows:\n%s", warnings, marked, shown)
 	}
 }
@@ -298,7 +264,7 @@ func TestASecretRowUnderAnOldIDShowsItsMark(t *testing.T) {
 	first.rows[0].text, first.rows[0].marking = "Follows vans", "SECRET"
 	b := o.upload("list.csv", first.csv())
 	b.answerTheTable()
-	b.shows("Follows vans", "“SECRET” here")
+	b.shows("Follows vans", "Marking: SECRET").isUnticked(first.rows[0].name)
 }
 
 func TestAColleagueKeepsThePublishedDetailsOfAList(t *testing.T) {
@@ -321,7 +287,7 @@ func TestAColleagueKeepsThePublishedDetailsOfAList(t *testing.T) {
 		} else {
 			b := o.upload("list.csv", edited(list, "Market", "Old market", "Qroof", "Qmast"))
 			b.answerTheTable()
-			b.counts("Changed2Unchanged1").shows("Mill", "Xq: now Qmast").lacks("Xq: now Qwall", "Xq: now Qpole").tick("Old market").because("The review.").sign()
+			b.counts("Changed2Unchanged1").shows("Mill", "Xq was Qroof now Qmast").lacks("Qwall", "Qpole").because("The review.").sign()
 			want[2] = "Qmast"
 		}
 		text, _ := o.publicText()

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -11,8 +12,13 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/cityproof/cityproof/internal/desk/frame"
+	"github.com/cityproof/cityproof/internal/drafting/assumption"
+	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/interview"
+	"github.com/cityproof/cityproof/internal/drafting/review"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -24,245 +30,359 @@ import (
 // when the officer signs, so a look at them leaves nothing to throw away. From then on the file is
 // sent, held for a colleague and resumed like any other.
 
-// newSuffix ends the name of the draft that holds the new systems of an update.
-const newSuffix = "-new"
+// updating is a request about a sheet that continues published records.
+type updating struct {
+	*columnsPage
+	*differences // nil if the file can't be compared, or an earlier update is pending
+	page         *updatePage
 
-const (
-	settledField = "settled"  // the key of each note whose published value still holds
-	keepAllField = "keep-all" // the button that leaves the records of an earlier release as they are
-)
+	// all has the drafts that a yes to every row would give, or is nil if there are none.
+	all  *file
+	keys map[string]string // of changed rows, by the subjects and nicknames of their records
+}
 
 // update shows how the uploaded table differs from what it declared before, and signs that.
 func (v *visit) update() error {
-	d, s := v.desk, v.desk.sheet
-	if name := tables.SignedFrom(d.folder(), v.R.PostFormValue("sheet")); name != "" { // The button was pressed twice.
+	if name := tables.SignedFrom(v.desk.folder(), v.R.PostFormValue("sheet")); name != "" { // The button was pressed twice.
 		return v.GoTo(v.Link("/drafts/" + name + "/check"))
 	}
+	v.city(atOnce)
+	s := currentSheet(v, v.R.FormValue("sheet"))
 	if s == nil {
 		return v.GoTo(v.Link("/bring"))
 	}
-	v.city(atOnce)
+	if v.R.PostFormValue("sheet") == s.state.ID {
+		keepTicks(v, s.state.ID) // The node may be away.
+	}
+
 	columns := v.newColumnsPage(s)
-	if !columns.isUpdate() || !s.isSettled {
+	switch {
+	case columns.isLocked || !s.state.IsSettled && !v.Posted():
+		return v.lead(s)
+	case !columns.isUpdate() || !s.state.IsSettled:
 		return v.GoTo(v.Link("/columns"))
 	}
-	p, err := columns.newUpdatePage()
+
+	u, err := compare(columns)
 	switch {
 	case err != nil:
 		return err
-	case v.R.FormValue("all") != "" && p.found != nil:
-		return p.sendDifferences()
-	case !v.Posted() || p.found == nil:
-		return p.show(http.StatusOK)
-	case v.R.PostFormValue("sheet") != s.id || v.R.PostFormValue("seal") != p.Seal:
+	case u.differences == nil:
+		return u.show(http.StatusOK)
+	case v.R.FormValue("all") != "":
+		return v.Send(workspace.NameOf(s.Name)+"-differences.csv", formatDifferences(v.Language, u.differences))
+	case !v.Posted():
+		return u.show(http.StatusOK)
+	case v.R.PostFormValue("seal") != u.page.Seal:
 		v.Trouble = &frame.Trouble{Text: v.Say("update.stale")}
-		p.untick()
-		return p.show(http.StatusConflict)
+		return u.show(http.StatusConflict)
 	}
-	isRenamed, err := p.takeRenamed()
+
+	isRenamed, err := takeRenamed(s, u.plan, v.R.PostForm[sameField])
 	if err != nil {
 		v.Trouble = &frame.Trouble{Text: v.Say("renamed.twice")}
-		return p.show(http.StatusUnprocessableEntity)
+		return u.show(http.StatusUnprocessableEntity)
 	}
-	if !isRenamed {
-		return p.take()
+	if isRenamed {
+		return showRenamed(v, s, u.page)
 	}
-	if p, err = v.newColumnsPage(s).newUpdatePage(); err != nil {
-		return err
-	}
-	return p.show(http.StatusOK)
+	return u.take()
 }
 
 // showUpdate is update for a request that has just read or settled the sheet.
 func (p *columnsPage) showUpdate() error {
-	p.sheet.isSettled = true
-	page, err := p.newUpdatePage()
+	p.sheet.state.IsSettled = true
+	u, err := compare(p)
 	if err != nil {
 		return err
 	}
-	if page.found == nil {
-		return page.show(http.StatusOK)
+	if u.differences == nil {
+		return u.show(http.StatusOK)
 	}
 
 	out := p.result.drafts
-	isDone := page.found.ChangesNothing() || !page.CanSign && !page.HasNew()
-	if isDone || out.Private != nil {
+	if !u.page.CanSign || u.plan.ChangesNothing() || out.Private != nil {
 		if err := out.Commit(); err != nil {
 			return err
 		}
 	}
 
-	mayDecide := p.canDecide() && (p.sheet.HasPerson || p.sheet.IsDecided())
-	isTownsMatter := page.found.Known > 0 || out.Run.IsAllPrivate() && p.Offline() == nil
-	if isDone && mayDecide && isTownsMatter && out.Run.Decides() { // No button would keep what she has said about the columns and rows.
-		return p.decide(p.sheet, out.Run)
-	}
-	if mayDecide && out.Run.OnlyNoes() != nil { // She may leave this page without signing.
+	// An open key keeps her noes at once, because she may leave this page without signing. A locked one waits for its button.
+	isLocked, _ := p.desk.locked()
+	switch {
+	case isLocked || !u.mayDecide():
+	case u.page.HasDecision:
+		return u.decide(out.Run, p.Link("/update"))
+	case out.Run.OnlyNoes() != nil:
 		return p.decline(out.Run, p.Link("/update"))
 	}
-	return page.show(http.StatusOK)
+	return u.show(http.StatusOK)
 }
 
-// seal identifies the differences that a page shows, and the revisions that they are about. f holds
-// what is signed without any yes, or is nil.
-func (p *updatePage) seal(f *file) string {
-	city := p.city(whileWriting)
-	all := fmt.Append(nil, p.result.account.gist(), slices.Sorted(maps.Keys(p.held)))
+// compare holds a sheet that continues published records against them, and makes its page.
+func compare(columns *columnsPage) (*updating, error) {
+	u, s := &updating{columnsPage: columns, page: &updatePage{}}, columns.sheet
+	if name := s.LastSigned().Draft; name != "" && u.desk.folder().IsPending(name) {
+		u.page.Pending = u.Link("/drafts/" + name + "/check")
+	}
+	if u.page.Pending != "" || u.isUncompared {
+		return u, nil
+	}
+
+	if err := u.readDifferences(); errors.Is(err, update.ErrLongReview) {
+		return nil, errLongReview()
+	} else if err != nil {
+		return nil, err
+	}
+	s.state.Table = s.TableName()
+
+	seal := u.seal()
+	t := ticksFor(u.visit, s.state.ID, seal)
+	u.page = updatePageOf(u.Language, u.differences, t)
+	u.page.Seal = seal
+	u.page.Reason = asReason(t.form.Get("reason"))
+	if u.all != nil {
+		u.page.Assumed = assumedOf(u.Language, u.all.Batch.Drafts, t.form, true)
+	}
+
+	run := u.result.drafts.Run
+	isTownsMatter := u.plan.Known > 0 || run.IsAllPrivate()
+	u.page.HasDecision = (u.plan.ChangesNothing() || !u.page.CanSign) && isTownsMatter && u.mayDecide() && run.Decides()
+	if (u.page.CanSign || u.page.HasDecision) && u.Offline() == nil {
+		u.page.Signing = u.signing(seal)
+	}
+	return u, nil
+}
+
+func (u *updating) mayDecide() bool {
+	return u.canDecide() && u.Offline() == nil && (u.sheet.HasPerson || u.sheet.IsDecided())
+}
+
+// readDifferences makes the review, and finds the rows that the rules would refuse.
+func (u *updating) readDifferences() (err error) {
+	plan := u.result.plan
+	d := &differences{plan: plan, drafted: map[int]string{}, wasAsked: u.result.wasAsked, renamed: u.sheet.Renamed, hides: u.sheet.Hides, cityName: u.CityName()}
+	d.changeLink = func(subject string) string { return u.Link("/change/" + subject) }
+	for line, name := range u.result.drafted {
+		if name != "" {
+			d.drafted[line] = u.Link("/drafts/" + name)
+		}
+	}
+
+	shown := update.Choices{Yes: map[string]bool{}, AddWords: true}
+	for _, n := range plan.Notes {
+		shown.Yes[n.Key] = n.Why == update.Withdrawn || n.Why == update.Untold
+	}
+	if d.review, err = plan.Review(u.Language, shown); err != nil {
+		return err
+	}
+	u.differences = d
+
+	var every update.Choices
+	for _, row := range plan.Doubtful {
+		every.Confirm = append(every.Confirm, row.Key)
+	}
+	out, err := draftsOf(plan, every)
+	if err != nil {
+		return err
+	}
+	drafts := slices.Concat(out.Changed, out.New)
+	for _, r := range out.Refused {
+		drafts = append(drafts, r.Drafts...)
+	}
+	if u.all = u.changesOf(drafts, ""); u.all != nil {
+		u.noteRefused(out)
+	}
+	return nil
+}
+
+// seal identifies the differences that a page shows, and the revisions that they are about.
+func (u *updating) seal() string {
+	city := u.city(whileWriting)
+	all := fmt.Append(nil, u.sheet.state.ID, u.review.Code(), u.result.account.gist(), slices.Sorted(maps.Keys(u.refused)))
 	add := func(key, name string, subject declaration.Subject) {
 		all = fmt.Appendf(all, "%q%q", key, name)
 		if r := city.Find(subject.String()); r != nil {
 			all = append(all, r.Leaf[:]...)
 		}
 	}
-	for _, row := range p.found.Rows {
-		if row.State != update.New || row.IsPlace {
-			add(row.Key, row.Name, row.Subject)
-		}
+	for _, row := range u.review.Rows {
+		add(row.Key, row.Name, row.Subject)
 	}
-	for _, row := range p.found.Doubtful {
-		add(fmt.Sprint(row.Line, row.Doubt), row.Name, row.Subject)
-	}
-	for _, row := range p.found.Offers {
-		add(row.Key, fmt.Sprint(row.Cells), row.Subject)
-	}
-	for _, n := range p.found.Notes {
-		// Only these can be ticked. Another may be told only once, and be gone when the form comes back.
-		if n.Why == update.Untold || n.Why == update.Withdrawn || n.IsUnsettled {
+	for _, n := range u.plan.Notes {
+		if n.IsUnsettled { // A note without a box may be told only once, and be gone when the form comes back.
 			add(n.Key, n.Name, n.Subject)
 		}
-	}
-	if f != nil {
-		all = append(all, f.seal()...)
 	}
 	return sealOf(all)
 }
 
-// choices returns what the form says. A row that has no box on the page gets no yes of its own.
-func (p *updatePage) choices() update.Choices {
-	form := p.R.PostForm
-	c := update.Choices{Reason: p.Reason, Yes: map[string]bool{}, Keep: map[string]bool{}, Confirm: p.result.ticked, AddWords: p.AddWords}
-	if p.sheet.HasPerson {
-		for _, row := range p.result.offered {
-			c.Shown = append(c.Shown, row.Key)
-		}
+// show adds what she only reads, which a request that signs does without, and sends the page.
+func (u *updating) show(status int) error {
+	p, s := u.page, u.sheet
+	p.File, p.Sheet, p.Account = s.Name, s.state.ID, u.Account
+	p.IsRestored, s.isRestored = s.isRestored, false
+	if u.isUncompared {
+		status = http.StatusServiceUnavailable
 	}
-	if form.Has(keepAllField) {
-		c.Keep = p.found.KeepAll().Keep
-		return c
+	if u.all != nil {
+		u.addSummaries()
+	}
+	return u.visit.show(status, "update", u.Say("update.title"), p)
+}
+
+// addSummaries adds the map, the most telling changes, and the notes about all that the page can sign.
+func (u *updating) addSummaries() {
+	p, f, city := u.page, u.all, u.all.Batch.City()
+	if p.Plot = f.plot(); p.Plot != nil {
+		p.Plot.Source, u.sheet.plot = u.Link("/columns/places", "sheet", u.sheet.state.ID), p.Plot
+	}
+	if len(u.plan.Lists) == 0 && len(p.Changed) > fewChanges {
+		isNew := func(d *draft.Draft) bool { return d.Operation == declaration.Publish }
+		p.Telling = interview.Of(city, u.Language, slices.DeleteFunc(slices.Clone(f.Batch.Drafts), isNew)).Telling(u.Language)
 	}
 
-	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded, p.Notes) {
-		switch {
-		case row.Box == nil || !row.Box.Chosen:
-		case row.Box.Name == settledField:
-			c.Confirm = append(slices.Clip(c.Confirm), row.Key)
-		default:
-			c.Yes[row.Key] = true
+	batch := review.Batch{Drafts: f.Batch.Drafts, Records: city.Records, Now: city.Now}
+	for _, row := range slices.Concat(u.plan.Rows, u.plan.Lists) {
+		if row.State == update.Changed && u.refused[row.Key] == nil {
+			batch.Changes = append(batch.Changes, row.Changes...)
 		}
 	}
-	for _, row := range p.Missing.all {
-		c.Yes[row.Key] = c.Yes[row.Key] || form.Has("all-missing")
+	notes := review.Notes(batch)
+	p.Promises = f.linkToPromises(notes)
+	for _, note := range listedNotes(notes) {
+		name := city.Name(note.Draft.Body, u.Language)
+		if note.Other != "" {
+			name = u.nameOf(city, note.Other)
+		}
+		p.Warnings = append(p.Warnings, u.Say("pages.pair", "name", name, "value", note.Say(u.Language)))
 	}
-	for _, row := range slices.Concat(p.Changed.First, p.Changed.Folded, p.Lists.First, p.Lists.Folded) {
-		c.Keep[row.Key] = row.Box != nil && row.Box.Chosen
+}
+
+// asReason returns a typed text as a record can hold it.
+func asReason(typed string) string { return norm.NFC.String(strings.Join(strings.Fields(typed), " ")) }
+
+// typedReason returns the form's reason.
+func (v *visit) typedReason() string { return asReason(v.R.PostFormValue("reason")) }
+
+// chosen returns what the form says, with its button.
+func (u *updating) chosen() update.Choices {
+	c := u.page.choices(u.plan)
+	switch form := u.R.PostForm; {
+	case form.Has(keepAllField):
+		c = update.Choices{Keep: u.plan.KeepAll().Keep, IsReviewed: true, Shown: c.Shown, Confirm: c.Confirm}
+		c.Confirm = slices.DeleteFunc(c.Confirm, func(key string) bool { return c.Keep[key] })
+	case form.Has(holdField):
+		c.Confirm = nil
 	}
-	p.keepUnticked(c)
-	maps.DeleteFunc(c.Yes, func(_ string, yes bool) bool { return !yes })
-	maps.DeleteFunc(c.Keep, func(_ string, keep bool) bool { return !keep })
 	return c
 }
 
-// keepUnticked keeps the missing rows that she has seen, and signs without a tick. A row that has turned
-// private goes on waiting, because its record should hardly stay.
-func (p *updatePage) keepUnticked(c update.Choices) {
-	if !p.sheet.HasPerson || p.R.PostForm.Has("new") {
-		return
-	}
-	wasKept := map[string]bool{}
-	for _, row := range p.Missing.all {
-		wasKept[row.Key] = row.IsKept
-	}
-	for _, row := range slices.Concat(p.Missing.First, p.Missing.Folded) {
-		c.Keep[row.Key] = !c.Yes[row.Key] && !wasKept[row.Key] && !p.hasTurnedPrivate(row.Key)
-	}
-}
-
-// typedReason returns the form's reason as a record can hold it.
-func (v *visit) typedReason() string {
-	return norm.NFC.String(strings.Join(strings.Fields(v.R.PostFormValue("reason")), " "))
-}
-
 // take does what the officer has pressed a button for.
-func (p *updatePage) take() error {
-	if p.R.PostForm.Has("open") {
-		return p.openHeld(p.R.PostFormValue("open"))
+func (u *updating) take() error {
+	form, p := u.R.PostForm, u.page
+	if form.Has("open") {
+		return u.openHeld(form.Get("open"))
 	}
-	if p.R.PostForm.Has(tickAllField) || p.R.PostForm.Has(renameField) {
-		return p.show(http.StatusOK)
+	if form.Has(tickAllField) || form.Has(renameField) {
+		return u.show(http.StatusOK)
 	}
-	c := p.choices()
-	out, err := draftsOf(p.found, c)
+
+	c := u.chosen()
+	out, err := draftsOf(u.plan, c)
 	if err != nil {
 		return err
 	}
-	p.result.take(p.visit, out)
-	name := p.freeName(p.city(whileWriting), workspace.NameOf(p.sheet.Name), newSuffix)
-	f := p.changesOf(out.Changed, name)
-	refused := p.refusedTicks(out, c)
-	switch {
+	name := u.freeName(u.city(whileWriting), workspace.NameOf(u.sheet.Name))
+	f := u.changesOf(slices.Concat(out.Changed, u.offered(out)), name)
+	isDecided := form.Has(holdField) || form.Has(keepAllField) || p.HasDecision || len(c.Keep)+len(form[settledField]) > 0
+
+	switch refused := u.refusedTicks(out); {
 	case refused != nil:
-		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(refused)), Items: refused}
-	case p.R.PostForm.Has("new") && len(p.result.rows) == 0 && p.Ticks != nil:
-		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
-	case p.R.PostForm.Has("new") || f == nil && len(p.result.rows) > 0:
-		return p.goOnWithNew(name, out)
-	case f == nil && len(c.Confirm)+len(c.Yes) > 0 && p.lacksListsTick():
-		p.Trouble = &frame.Trouble{Text: p.Say("update.ticks.whole")}
-	case f == nil && len(c.Keep)+len(p.R.PostForm[settledField]) > 0 || p.R.PostForm.Has(holdField):
+		u.Trouble = &frame.Trouble{Text: u.Say("desk.check.problems", "n", len(refused)), Items: refused}
+	case f == nil && len(c.Confirm)+len(c.Yes) > 0 && p.lacksListsTick(u.review):
+		u.Trouble = &frame.Trouble{Text: u.Say("update.ticks.whole")}
+	case f == nil && isDecided:
 		if err := out.Commit(); err != nil {
 			return err
 		}
-		return p.decide(p.sheet, out.Run)
+		return u.decide(out.Run, u.Link("/update"))
 	case f == nil:
-		p.Trouble = &frame.Trouble{Text: p.Say("update.nothing")}
-	case p.Reason == "":
+		u.Trouble = &frame.Trouble{Text: u.Say("update.nothing")}
+	case p.Reason == "" && len(out.Changed) > 0:
 		p.LacksReason = true
 	case p.Signing != nil:
-		signed, err := p.sign(f, out)
+		isSigned, err := u.sign(f, out)
 		if err != nil {
 			var status int
-			p.Trouble, status = p.saveTrouble(err)
-			return p.show(status)
+			u.Trouble, status = u.saveTrouble(err)
+			return u.show(status)
 		}
-		if signed {
-			return p.finish(name)
+		if isSigned {
+			return u.finish(name, out, c)
 		}
 	}
-	return p.show(http.StatusUnprocessableEntity)
+	return u.show(http.StatusUnprocessableEntity)
 }
 
-// refusedTicks says why the rules refuse some of the withdrawals and reinstatements that she has ticked.
-func (p *updatePage) refusedTicks(out *tables.Drafts, c update.Choices) (all []words.Phrase) {
-	for _, r := range out.Refused {
-		if p.held[r.Row.Key] != nil || len(c.Yes) == 0 {
-			continue
+// offered returns the drafts of the new rows, but for those that the page has shown without a box: an unfinished draft
+// has them, or the rules would refuse them.
+func (u *updating) offered(out *tables.Drafts) (all []*draft.Draft) {
+	isRefused := map[int]bool{}
+	for _, row := range u.review.Rows {
+		if row.State == update.New && !row.IsList && u.refused[row.Key] != nil {
+			isRefused[row.Line] = true
 		}
-		why := p.whyRefused(interview.Of(p.city(whileWriting), p.Language, r.Drafts), r)
-		all = append(all, p.Say("pages.pair", "name", words.Own(r.Row.Name, ""), "value", words.Join(" ", why...)))
+	}
+	for i, d := range out.New {
+		if line := out.Lines[i]; u.drafted[line] == "" && !isRefused[line] {
+			all = append(all, d)
+		}
 	}
 	return all
 }
 
-// sign saves the changes as a draft, and signs what that file says. If it is not signed, the file
-// goes again, because the page still holds all that the officer has said.
-func (p *updatePage) sign(f *file, out *tables.Drafts) (signed bool, err error) {
-	d := p.desk
+// refusedTicks says why the rules refuse what only her ticks have made, such as a withdrawal.
+func (u *updating) refusedTicks(out *tables.Drafts) (all []words.Phrase) {
+	for _, r := range out.Refused {
+		if u.refused[r.Row.Key] != nil {
+			continue
+		}
+		why := whyRefused(u.Language, interview.Of(u.city(whileWriting), u.Language, r.Drafts), r)
+		all = append(all, u.Say("pages.pair", "name", words.Own(r.Row.Name, ""), "value", words.Join(" ", why...)))
+	}
+	return all
+}
+
+// decide gives the town a run that has nothing to sign, with the passphrase of the page's own form.
+func (u *updating) decide(run *update.Run, next string) error {
+	err := u.inOffice(u.R.Context(), func(o *office.Office) error { return o.Decide(context.WithoutCancel(u.R.Context()), run) })
+	if err == nil {
+		u.sheet.NoteDecided(run)
+		u.desk.warnOfKept(u.desk.brought().remove(ticksFile(u.sheet.state.ID)))
+		return u.GoTo(next)
+	}
+
+	if errors.Is(err, signingkey.ErrPassphrase) && u.page.Signing != nil {
+		u.page.Signing.Wrong = true
+		return u.show(http.StatusForbidden)
+	}
+	if u.Trouble = u.tableTrouble(err); u.Trouble == nil {
+		u.Trouble = u.TroubleOf("start.failed", err)
+	}
+	return u.show(http.StatusConflict)
+}
+
+// sign saves the drafts as a file, and signs what that says. If it is not signed, the file goes again, because the page
+// still holds all that the officer has said.
+func (u *updating) sign(f *file, out *tables.Drafts) (isSigned bool, err error) {
+	d := u.desk
 	attachments := namedBy(f.Batch.Drafts, out.Files)
-	if err := f.saveWith(attachments, p.result.account); err != nil {
+	if err := f.saveWith(attachments, u.result.account); err != nil {
 		return false, err
 	}
 	defer func(name string) {
-		if signed {
+		if isSigned {
 			return
 		}
 		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil))
@@ -270,67 +390,73 @@ func (p *updatePage) sign(f *file, out *tables.Drafts) (signed bool, err error) 
 			err = errors.Join(err, d.folder().Remove(attached.Name))
 		}
 	}(f.name)
-	saved, err := p.openRow(f.name, "", whileWriting, true)
+
+	saved, err := u.openRow(f.name, "", whileWriting, true)
 	if err != nil {
 		return false, err
 	}
 	if problems := saved.Batch.Blocking(); problems != nil {
-		p.Trouble = &frame.Trouble{Text: p.Say("desk.check.problems", "n", len(problems))}
-		for _, problem := range problems[:min(len(problems), shownRows)] {
+		u.Trouble = &frame.Trouble{Text: u.Say("desk.check.problems", "n", len(problems))}
+		for _, problem := range problems[:min(len(problems), mostListed)] {
 			name := saved.Batch.Name(saved.Batch.Drafts[problem.Record].Body)
-			p.Trouble.Items = append(p.Trouble.Items, p.Say("pages.pair", "name", name, "value", problem.Text))
+			u.Trouble.Items = append(u.Trouble.Items, u.Say("pages.pair", "name", name, "value", problem.Text))
 		}
 		return false, nil
 	}
+
 	if err := out.Commit(); err != nil {
 		return false, err
 	}
+	if slices.ContainsFunc(f.Batch.Drafts, namesRun) { // It may have to be sent again, or come back from a colleague.
+		if err := d.folder().WriteRun(out.Run); err != nil {
+			return false, err
+		}
+	}
 	saved.run = out.Run
-	return saved.sign(p.Signing)
+	return saved.sign(u.page.Signing, nil)
 }
 
-// finish follows the signing of the draft with a name.
-func (p *updatePage) finish(name string) error {
-	p.desk.sheet = nil
-	err := p.sheet.NoteSigned(p.result.drafts.Run.Table, tables.SignedUpdate{Draft: name, Sheet: p.sheet.id})
-	if err == nil && len(p.result.rows) > 0 {
-		_, err = p.saveRows(name + newSuffix)
-	}
-	if err != nil {
-		return fmt.Errorf("the changes are signed, but bring the file again for the rest: %w", err)
-	}
-	return p.GoTo(p.Link("/drafts/" + name + "/check"))
+func namesRun(d *draft.Draft) bool {
+	_, hasOrigin := assumption.OriginOf(d)
+	return hasOrigin
 }
 
-// goOnWithNew saves the new systems as a draft, and leads to its questions.
-func (p *updatePage) goOnWithNew(name string, out *tables.Drafts) error {
-	if len(p.result.rows) == 0 { // The button was pressed twice.
-		return p.GoTo(p.Link("/"))
+// finish follows the signing of the draft with a name. If rows are left waiting, the file stays at hand under a new id.
+func (u *updating) finish(name string, out *tables.Drafts, c update.Choices) error {
+	s := u.sheet
+	waiting := map[string]bool{}
+	for _, row := range u.plan.Undecided(c) {
+		waiting[row.Key] = true
 	}
-	next, err := p.saveRows(name + newSuffix)
-	if err == nil {
-		err = out.Commit()
+	for _, r := range out.Refused {
+		waiting[r.Row.Key] = true
 	}
-	if err != nil {
-		var status int
-		p.Trouble, status = p.saveTrouble(err)
-		return p.show(status)
+
+	u.desk.dropSheet()
+	if len(waiting) > 0 && s.HasPerson {
+		if left, err := u.openSheet(upload{name: s.Name, content: s.content}, importer.Table, nil); err == nil {
+			left.state.Table, left.state.SignedAs, left.state.Waiting = out.Run.Table, name, len(waiting)
+			left.hasErasedWords = s.hasErasedWords
+			u.desk.sheet = left
+		}
 	}
-	return p.decline(out.Run, next)
+
+	if err := s.NoteSigned(out.Run.Table, tables.SignedUpdate{Draft: name, Sheet: s.state.ID}); err != nil {
+		return fmt.Errorf("the changes are signed, but the folder could not note that: %w", err)
+	}
+	return u.GoTo(u.Link("/drafts/" + name + "/check"))
 }
 
-// afterUpdate returns the task of finishing the new systems that came with a signed draft, if there
-// are any.
-func (v *visit) afterUpdate(name string) []task {
-	name += newSuffix
-	if !v.desk.folder().Exists(v.desk.folder().File(name)) || !v.desk.folder().Exists(name+workspace.ExtAccount) || v.desk.folder().IsSigned(name) {
-		return nil
+// broughtTask leads to a table that she has brought, and of which something is left to do.
+func broughtTask(l *words.Language, t broughtTable, address string) task {
+	out := task{When: words.Plain(l.Day(t.BroughtAt)), Title: words.Own(t.Name, ""), About: l.Say("ticks.unsigned"), Action: link{l.Say("desk.action.continue"), address}}
+	if t.SignedAs != "" {
+		out.Title, out.About = l.Say("ticks.waiting", "count", l.Number(t.Waiting)), words.Own(t.Name, "")
 	}
-	return []task{{Title: v.Say("update.new.go"), Action: link{v.Say("desk.action.continue"), v.Link("/drafts/" + name)}}}
+	return out
 }
 
-// changesOf returns the drafts that change published records as the file of a draft, which is not
-// saved. It returns nil if there are none.
+// changesOf returns some drafts of an update as the file of a draft, which is not saved. It returns nil if there are none.
 func (v *visit) changesOf(changed []*draft.Draft, name string) *file {
 	// The desk takes a file whose first record is withdrawn or new for one that does nothing else.
 	rank := func(d *draft.Draft) int {

@@ -56,6 +56,21 @@ func (b *tab) untick(label string) *tab {
 	return b
 }
 
+// isTicked fails unless the box with each label is.
+func (b *tab) isTicked(labels ...string) *tab { b.t.Helper(); return b.hasTicks(true, labels) }
+
+func (b *tab) isUnticked(labels ...string) *tab { b.t.Helper(); return b.hasTicks(false, labels) }
+
+func (b *tab) hasTicks(want bool, labels []string) *tab {
+	b.t.Helper()
+	for _, label := range labels {
+		if got := attr(b.field(b.doc, label), "checked") != ""; got != want {
+			b.t.Fatalf("%q is ticked: %t, want %t:\n%s", label, got, want, b.text())
+		}
+	}
+	return b
+}
+
 // counts fails unless the page begins with these sums.
 func (b *tab) counts(want string) *tab {
 	b.t.Helper()
@@ -83,8 +98,7 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 	o.upload("copy.csv", ownRegister).shows(say("update.same")).lacks(say("desk.sign.button"))
 
 	next := edited(ownRegister, "the market.", "the old market.", "Sky Ltd;7 days", "Sky Ltd;90 days", parkRow, "3;Zoo cameras;They film the gate.;;7 days;In use\n")
-	// The new row may continue the missing one, whose draft she has edited. The town keeps that doubt first.
-	b := o.upload("register 2.csv", next).shows(say("table.decide.title")).typePassphrase(passphrase).press("Continue")
+	b := o.upload("register 2.csv", next).isTicked("Market cameras", "Harbour cameras").isUnticked("Zoo cameras", "Park cameras")
 	b.counts("Changed2New1No longer in the file1Unchanged0").shows("was 7 days now 90 days", "Zoo cameras")
 	if text := b.text(); strings.Index(text, "Harbour cameras") > strings.Index(text, "Market cameras") || !strings.Contains(text, "Weakens") {
 		t.Errorf("what weakens is not marked and first:\n%s", text)
@@ -100,10 +114,10 @@ func TestDeskSignsTheDifferencesOfATable(t *testing.T) {
 	o.ask("show", "use/2", "--json").exit(t, 0, "P90D", "The police asked.", "CITY_OWN", "Our own words.", `"revision": 2`)
 	o.ask("show", "dep/1", "--json").exit(t, 0, "the old market")
 
-	// The missing row got no yes, and the new one waits in its draft.
-	o.upload("register.csv", next).counts("New1No longer in the file1Unchanged2").shows(say("update.new.drafted")).
-		press(say("desk.sign.button"))
-	b.press(say("update.new.go")).toQuestions().shows("0 of 1 drafts", "Zoo cameras").finishTable().press("Check and sign").typePassphrase(passphrase).sign()
+	o.ask("show", "dep/4", "--json").exit(t, 0, "Zoo cameras", "IMPORTED_BY_CITY")
+	b.shows(say("complete.later"))
+
+	// The missing row got no yes.
 	b = o.upload("register.csv", next).counts("No longer in the file1Unchanged3")
 	b.because("Taken down.").typePassphrase(passphrase).press(say("desk.sign.button")).shows(say("update.nothing"))
 	b.tick("Park cameras").typePassphrase(passphrase).sign()
@@ -131,7 +145,7 @@ func TestDeskAsksAboutAFamiliarTableOnlyWhatIsInDoubt(t *testing.T) {
 			b.shows(say("desk.columns.each"), c.asks).press("Continue")
 		}
 		if c.asks == "Xyzzy" {
-			b.counts("Changed1Unchanged2").shows("Status: now Xyzzy", say("update.note.coded"))
+			b.counts("Changed1Unchanged2").shows("Status now Xyzzy", say("update.note.coded"))
 			continue
 		}
 		b.shows(say("update.same"))
@@ -258,23 +272,14 @@ func commas(n int) string {
 	return fmt.Sprintf("%d,%03d", n/1000, n%1000)
 }
 
-func TestDeskKeepsThousandsOfDifferencesToOnePage(t *testing.T) {
+func TestDeskSignsMoreTicksThanAUsualFormHasFields(t *testing.T) {
 	t.Parallel()
 	testenv.Long(t)
-	const n = 3000
-	o, list := startDesk(t, false), cameraRows(2*n)
+	const n = 10_500
+	o, list := startDesk(t, false), cameraRows(n+3000)
 	o.upload("list.csv", list).makeDrafts().press("No time?").sign()
 	next := edited(cameraRows(n), ";2;hunter2", ";3;hunter2")
-	b := o.upload("list.csv", next).counts("Changed3,000No longer in the file3,000Unchanged0").shows(say("update.cut"), "Rows: 3,000")
-	open := 0
-	for _, item := range elements(b.doc, "li") {
-		if item.Parent.Parent.Data != "details" {
-			open++
-		}
-	}
-	if open > 50 {
-		t.Errorf("the page shows %d lines that are not folded", open)
-	}
+	b := o.upload("list.csv", next).counts("Changed10,500No longer in the file3,000Unchanged0").shows("Rows: 10,500", "Street 10499", "Street 13499")
 	o.visit("update?all=1").shows("Street 2999", "Street 5999")
 	b.because("Half of them went.").tick("Withdraw all of them").sign()
 	o.upload("list.csv", next).shows(say("update.same"))

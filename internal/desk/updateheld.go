@@ -15,14 +15,14 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// canOpen reports whether a row that is held back can become a change of its record. It must not
+// mayOpen reports whether a row that is held back can become a change of its record. It must not
 // overwrite a change that the officer has begun, or bring an announced one forward.
-func (p *updatePage) canOpen(row update.Row) bool {
-	if p.held[row.Key] == nil || row.IsPlace || p.desk.folder().Exists(p.desk.changeOf(row.Subject.String())+workspace.ExtDraft) {
+func (u *updating) mayOpen(row update.Row) bool {
+	if row.State == update.New || u.desk.folder().Exists(u.desk.changeOf(row.Subject.String())+workspace.ExtDraft) {
 		return false
 	}
-	city := p.city(whileWriting)
-	for name, key := range p.keys {
+	city := u.city(whileWriting)
+	for name, key := range u.keys {
 		if key != row.Key {
 			continue
 		}
@@ -35,13 +35,14 @@ func (p *updatePage) canOpen(row update.Row) bool {
 
 // openHeld saves what the file says in a row that is held back as a change of its record, and leads
 // to the first question that this leaves open.
-func (p *updatePage) openHeld(key string) error {
-	at := slices.IndexFunc(p.Held.all, func(row update.Row) bool { return row.Key == key })
-	if at < 0 || !p.canOpen(p.Held.all[at]) {
-		p.Trouble = &frame.Trouble{Text: p.Say("update.stale")}
-		return p.show(http.StatusConflict)
+func (u *updating) openHeld(key string) error {
+	reason := u.page.Reason
+	at := slices.IndexFunc(u.review.Rows, func(row update.ReviewedRow) bool { return row.Key == key })
+	if at < 0 || !u.canOpen[key] {
+		u.Trouble = &frame.Trouble{Text: u.Say("update.stale")}
+		return u.show(http.StatusConflict)
 	}
-	out, err := draftsOf(p.found, update.Choices{Reason: p.Reason, Confirm: []string{key}})
+	out, err := draftsOf(u.plan, update.Choices{Reason: reason, Confirm: []string{key}})
 	if err != nil {
 		return err
 	}
@@ -52,51 +53,53 @@ func (p *updatePage) openHeld(key string) error {
 		}
 	}
 	for _, d := range drafts {
-		if p.Reason == "" { // The draft asks for it.
+		if reason == "" { // The draft asks for it.
 			d.Body.Reason = nil
 		}
 		if d.Kind() != declaration.Assessment { // Like every change at the desk, it completes an import.
 			d.Provenance, d.Unknown = declaration.CityOwn, nil
 		}
 	}
-	f := p.changesOf(drafts, p.desk.changeOf(p.Held.all[at].Subject.String()))
+	f := u.changesOf(drafts, u.desk.changeOf(u.review.Rows[at].Subject.String()))
 	if f == nil {
 		return frame.ErrNotFound
 	}
-	if err := f.saveWith(namedBy(f.Batch.Drafts, out.Files), p.result.account); err != nil {
+	if err := f.saveWith(namedBy(f.Batch.Drafts, out.Files), u.result.account); err != nil {
 		var status int
-		p.Trouble, status = p.saveTrouble(err)
-		return p.show(status)
+		u.Trouble, status = u.saveTrouble(err)
+		return u.show(status)
 	}
-	if f, err = p.openRow(f.name, "", whileWriting, true); err != nil {
+	if f, err = u.openRow(f.name, "", whileWriting, true); err != nil {
 		return err
 	}
 	for _, page := range f.Batch.Pages() {
 		if len(f.Batch.Open(page)) > 0 {
-			return p.GoTo(f.Link("/ask/" + page.ID))
+			return u.GoTo(f.Link("/ask/" + page.ID))
 		}
 	}
-	return p.GoTo(f.Link("/check"))
+	return u.GoTo(f.Link("/check"))
 }
 
-// noteRefused notes why some changed rows can't be published. f has the drafts of all changed rows.
-func (p *updatePage) noteRefused(f *file, out *tables.Drafts) {
-	p.keys, p.held = map[string]string{}, map[string][]words.Phrase{}
-	for _, d := range f.Batch.Drafts {
-		key := out.RowOf(d)
-		for _, name := range append([]string{key, cmp.Or(d.Target, d.Nickname())}, declaration.DataUses(d.Body)...) {
-			p.keys[name] = key
+// noteRefused notes why some rows can't be published. out has a yes to every row.
+func (u *updating) noteRefused(out *tables.Drafts) {
+	u.keys, u.refused, u.canOpen = map[string]string{}, map[string][]words.Phrase{}, map[string]bool{}
+	for _, r := range out.Refused {
+		for _, d := range r.Drafts {
+			for _, name := range append([]string{r.Row.Key, cmp.Or(d.Target, d.Nickname())}, declaration.DataUses(d.Body)...) {
+				u.keys[name] = r.Row.Key
+			}
 		}
 	}
 	for _, r := range out.Refused {
-		p.held[r.Row.Key] = p.whyRefused(f.Batch, r)
+		u.refused[r.Row.Key] = whyRefused(u.Language, u.all.Batch, r)
+		u.canOpen[r.Row.Key] = u.mayOpen(r.Row)
 	}
 }
 
 // whyRefused explains the problems of a row, whose drafts b has.
-func (p *updatePage) whyRefused(b *interview.Batch, r update.Refusal) (all []words.Phrase) {
+func whyRefused(l *words.Language, b *interview.Batch, r update.Refusal) (all []words.Phrase) {
 	for _, problem := range r.Problems {
-		why := p.Say("update.announced", "date", p.Date(problem.Value))
+		why := l.Say("update.announced", "date", l.Date(problem.Value))
 		if problem.Rule != "" {
 			why = b.Explain(problem)
 		}

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"net/http"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -8,7 +9,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
-// This file lets the officer say that a row which waits is a published record under another name.
+// This file lets the officer say that a new row is a published record under another name.
 
 // sameField has each such pair as KEY=SUBJECT: from the menu of a new row, or the box of a chosen pair.
 const sameField = "same"
@@ -18,44 +19,33 @@ const maxRenameChoices = 20_000
 
 // renaming is the menu of one new row.
 type renaming struct {
+	Label   string
 	Records []choice
 	Hint    words.Phrase // names the most alike record, or is nil
 }
 
-// renamingOf returns the menu of a row, or nil if it can continue no record. It has at most some records.
-func (v *visit) renamingOf(row update.Row, unpaired []update.Row, most int) *renaming {
-	if row.State != update.New || len(unpaired) == 0 {
-		return nil
-	}
-	menu := &renaming{}
+// renamingOf returns the menu of a new row, with at most some of the records that no row has. sent has the pairs of her form.
+func renamingOf(l *words.Language, row update.Row, unpaired []update.Row, most int, sent []string) *renaming {
+	menu := &renaming{Label: l.Text("renamed.or")}
 	records := unpaired[:min(len(unpaired), most)]
 	if like, ok := update.MostAlike(row.Name, unpaired); ok {
-		menu.Hint = v.Say("renamed.like", "name", v.Quote(words.Own(like.Name, "")))
+		menu.Hint = l.Say("renamed.like", "name", l.Quote(words.Own(like.Name, "")))
 		others := slices.DeleteFunc(slices.Clone(records), func(r update.Row) bool { return r.Key == like.Key })
 		records = append([]update.Row{like}, others...)
 	}
 	for _, record := range records {
-		label := v.Say("renamed.record", "name", words.Own(record.Name, ""), "number", record.Key)
+		label := l.Say("renamed.record", "name", words.Own(record.Name, ""), "number", record.Key)
 		pair := tables.Renamed{Row: row, Record: record}.String()
-		menu.Records = append(menu.Records, choice{Value: pair, Label: label, Chosen: slices.Contains(v.R.PostForm[sameField], pair)})
+		menu.Records = append(menu.Records, choice{Value: pair, Label: label, Chosen: slices.Contains(sent, pair)})
 	}
 	return menu
 }
 
-// Renamed returns a ticked box for each pair that she has chosen.
-func (p *updatePage) Renamed() (all []choice) {
-	for _, r := range p.sheet.Renamed {
-		label := p.Say("renamed.pair", "new", p.Quote(words.Own(r.Row.Name, "")), "old", p.Quote(words.Own(r.Record.Name, "")), "number", r.Record.Key)
-		all = append(all, choice{Value: r.String(), Label: label, Chosen: true})
-	}
-	return all
-}
-
-// takeRenamed gives the sheet the pairs of the form, and reports whether they differ from those of the
+// takeRenamed gives the sheet the pairs of a form, and reports whether they differ from those of the
 // page. She must then see the differences again before she signs.
-func (p *updatePage) takeRenamed() (isChanged bool, _ error) {
-	sent := slices.DeleteFunc(slices.Clone(p.R.PostForm[sameField]), func(pair string) bool { return pair == "" })
-	before := p.sheet.Renamed
+func takeRenamed(s *sheet, plan *tables.Plan, pairs []string) (isChanged bool, _ error) {
+	sent := slices.DeleteFunc(slices.Clone(pairs), func(pair string) bool { return pair == "" })
+	before := s.Renamed
 	var kept []tables.Renamed
 	for _, r := range before {
 		if at := slices.Index(sent, r.String()); at >= 0 {
@@ -66,10 +56,34 @@ func (p *updatePage) takeRenamed() (isChanged bool, _ error) {
 	if len(sent) == 0 && len(kept) == len(before) {
 		return false, nil
 	}
-	p.sheet.Renamed = kept
-	if err := p.found.Rename(sent...); err != nil {
-		p.sheet.Renamed = before
+	s.Renamed = kept
+	if err := plan.Rename(sent...); err != nil {
+		s.Renamed = before
 		return false, err
 	}
 	return true, nil
+}
+
+// showRenamed shows the differences with other pairs. Her ticks stay, and a row that has just become a changed one is ticked
+// like any other.
+func showRenamed(v *visit, s *sheet, before *updatePage) error {
+	u, err := compare(v.newColumnsPage(s))
+	if err != nil {
+		return err
+	}
+	if u.differences == nil {
+		return u.show(http.StatusOK)
+	}
+
+	form := v.R.PostForm
+	form.Set("seal", u.page.Seal)
+	form.Del(sameField)
+	for _, row := range u.review.Rows {
+		was := before.hasBox[row.Key]
+		if row.State == update.Changed && row.IsPlain() && (was == nil || was.Tick.Name != tickField) {
+			form.Add(tickField, row.Key)
+		}
+	}
+	keepTicks(v, s.state.ID)
+	return v.GoTo(v.Link("/update", "sheet", s.state.ID))
 }

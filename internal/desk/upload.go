@@ -1,10 +1,12 @@
 package desk
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"maps"
+	"mime"
 	"mime/multipart"
 	"net/http"
 	"net/url"
@@ -21,6 +23,8 @@ import (
 const (
 	// maxTyped bounds the bytes of a form without its files.
 	maxTyped = 64 << 20
+	// maxFields bounds the fields of a form without files.
+	maxFields = 200_000
 	// formRoom is more than a form needs around its file, unless somebody has pasted a book into it.
 	formRoom = 1 << 20
 	// maxRequest bounds a form with its files.
@@ -56,8 +60,7 @@ func isDraftFile(name string) bool {
 // that is too large is passed over, so that the answers behind it are not lost.
 func readForm(w http.ResponseWriter, r *http.Request) (map[string]upload, error) {
 	if !strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/") {
-		r.Body = http.MaxBytesReader(w, r.Body, maxTyped)
-		return nil, r.ParseForm()
+		return nil, readPlainForm(w, r)
 	}
 	parts, err := r.MultipartReader()
 	r.PostForm, r.Form = url.Values{}, r.URL.Query()
@@ -97,6 +100,33 @@ func readForm(w http.ResponseWriter, r *http.Request) (map[string]upload, error)
 		}
 		r.PostForm.Add(field, string(text))
 	}
+}
+
+// readPlainForm reads a form without files. ParseForm takes only 10,000 fields, and a review has one for each row.
+func readPlainForm(w http.ResponseWriter, r *http.Request) error {
+	r.PostForm, r.Form = url.Values{}, r.URL.Query()
+	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind != "application/x-www-form-urlencoded" {
+		return nil
+	}
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxTyped))
+	if err != nil {
+		return err
+	}
+	if bytes.Count(body, []byte("&")) >= maxFields {
+		return fmt.Errorf("the form has more than %d fields", maxFields)
+	}
+
+	for field := range strings.SplitSeq(string(body), "&") {
+		parsed, err := url.ParseQuery(field)
+		if err != nil {
+			return err
+		}
+		for name, values := range parsed {
+			r.PostForm[name] = append(r.PostForm[name], values...)
+		}
+	}
+	maps.Copy(r.Form, r.PostForm)
+	return nil
 }
 
 // readUpload reads one file of a form that has length bytes in all, or -1 if that is not known. It

@@ -27,16 +27,15 @@ func TestDeskTakesARecordOfProcessingToItsFiling(t *testing.T) {
 				b.shows(row[column])
 			}
 		}
-		b.lacks("contract not signed yet", "camera 12 broken")
 	}
 
 	// These are six pages, and the file and the passphrase are the only values.
 	o := startDesk(t, true)
 	b := o.upload(name, file).shows("Data uses25", "Filled cells")
-	showsAll(b.press("Continue").shows(say("complete.first"), "Internal notes"), transfers)
+	showsAll(b.press("Continue").shows(say("complete.first"), "Internal notes: contract not signed yet"), purpose, transfers, retention)
 	b.typePassphrase(passphrase).sign()
 	b = o.visit("filings").press("processing activities")
-	showsAll(b.visit(b.url.Path+"?as=html"), purpose, transfers, retention)
+	showsAll(b.visit(b.url.Path+"?as=html").lacks("contract not signed yet", "camera 12 broken"), purpose, transfers, retention)
 
 	o.visit("records").shows("Payroll", "Body-worn cameras")
 	o.visit("change/use/1").shows("Payroll", "7 years after end of employment")
@@ -72,13 +71,15 @@ func TestAColumnThatWasEmptyGoesOutOnlyWithAYes(t *testing.T) {
 		o := startDesk(t, false)
 		o.command(edited(rows, "See the schedule", ""), "--mapping", o.allPublic("")).exit(t, 0)
 		o.moveToNewFolder()
-		refused := o.command(rows, "--add-words")
-		refused.exit(t, 2, "nobody has decided", "Retention")
+		o.command(rows, "--add-words").exit(t, 0, "“Retention” is new", "Nothing to publish")
 		if o.hides("schedule"); way == "desk" {
 			b := o.upload("register.csv", rows).shows("stays private")
 			b.fill("Retention", "retention").makeDrafts().shows("See the schedule").because("Our words.").sign()
 		} else {
-			o.command(rows, "--mapping", o.allPublic(refused.version()+"columns: {Name: name, Description: summary, Retention: retention}\n")).exit(t, 0)
+			const columns = "columns: {Name: name, Description: summary, Retention: retention}\n"
+			refused := o.command(rows, "--mapping", o.allPublic(columns))
+			refused.exit(t, 2, "Retention")
+			o.command(rows, "--mapping", o.allPublic(refused.version()+columns)).exit(t, 0)
 		}
 		o.ask("show", "use/1", "--json").exit(t, 0, "See the schedule")
 		o.command(rows).exit(t, 0, "1 unchanged", "Nothing to publish")

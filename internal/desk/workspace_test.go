@@ -15,8 +15,26 @@ import (
 // These tests hold the desk and the commands to one workspace. A command saves its receipts in the
 // current folder, so they don't run in parallel.
 
-// command runs import --update on a table.
+// command runs import --update on a table. If that asks for a review, it runs again with the review's code.
 func (o *workplace) command(rows string, flags ...string) ran {
+	o.t.Helper()
+	r := o.unattended(rows, flags...)
+	if r.code == 2 && r.confirming() != nil {
+		return o.unattended(rows, append(r.confirming(), flags...)...)
+	}
+	return r
+}
+
+// confirming returns the flag with the code of the review that a run has written, or nil.
+func (r ran) confirming() []string {
+	if flag := regexp.MustCompile(`--confirm [0-9a-f]{16}\b`).FindString(r.out); flag != "" {
+		return strings.Fields(flag)
+	}
+	return nil
+}
+
+// unattended runs import --update on a table once, as a nightly job does.
+func (o *workplace) unattended(rows string, flags ...string) ran {
 	o.t.Helper()
 	o.t.Chdir(o.dir)
 	file := write(o.t, o.t.TempDir(), "register.csv", []byte(rows))
@@ -96,17 +114,19 @@ func TestDeskAndCommandGiveTheSameUpdate(t *testing.T) {
 			t.Log(way, s.name)
 			s.before(o)
 			var apart string
+			refused := s.refused
 			if way == "command" {
 				var flags []string
 				if s.refused != "" { // Both the cell and the record have changed.
 					flags = []string{"--confirm", "dep/2"}
+					refused = "dep/2" // A job's log has no names from a working file.
 				}
 				_, apart, _ = strings.Cut(o.command(s.rows, flags...).out, "Set apart")
 			} else if b := o.upload("register.csv", s.rows); !o.cut.Load() {
 				_, apart, _ = strings.Cut(b.text(), say("update.held"))
 				b.because("Review.").sign()
 			}
-			if !strings.Contains(apart, s.refused) || (apart == "") != (s.refused == "") {
+			if !strings.Contains(apart, refused) || (apart == "") != (s.refused == "") {
 				t.Errorf("set apart: %q, want %q", apart, s.refused)
 			}
 			for i, period := range s.want {
@@ -121,8 +141,8 @@ func TestLeftOutColumnStaysOut(t *testing.T) {
 	testenv.Variant(t)
 	o := startDesk(t, false)
 	o.bringCameras(ownRegister).means(3, "").makeDrafts().finishTable().press("Check and sign").sign()
-	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 2, "nobody has decided", "Supplier")
-	o.command(edited(ownRegister, "Status\n", "Status;Xa;Xb;Xc\n", "use\n", "use;a;b;c\n")).exit(t, 2, "nobody has decided", "Xa")
+	o.command(edited(ownRegister, "Vendor", "Supplier")).exit(t, 0, "“Supplier” is new", "Nothing to publish")
+	o.command(edited(ownRegister, "Status\n", "Status;Xa;Xb;Xc\n", "use\n", "use;a;b;c\n")).exit(t, 0, "“Xa” is new", "Nothing to publish")
 	guess := "rows: systems\ncolumns:\n  Name: name\n  Description: summary\n  Vendor: vendor\n  Retention: retention\n  Status: status\n"
 	write(t, o.dir, "register.mapping.yaml", []byte(guess))
 	o.command(ownRegister).exit(t, 0, "Nothing to publish")
@@ -154,7 +174,7 @@ func TestMarkedDraftIsPublishedByNoWay(t *testing.T) {
 	o.visit("drafts/copy/check").press(say("desk.sign.button")).shows(say("desk.kept.repeated"))
 	must(t, os.Remove(filepath.Join(o.dir, "copy.yaml")))
 
-	o.command(edited(ownRegister, "Market cameras", "Fair cameras", "the pond", "the lake")).exit(t, 0, "not published (3)", "Nothing to publish")
+	o.command(edited(ownRegister, "Market cameras", "Fair cameras", "the pond", "the lake")).exit(t, 0, "Nothing to publish")
 	ran{0, o.saved("register.yaml")}.exit(t, 0, "Fair cameras", "the lake", "Our own words.")
 	o.upload("register.csv", edited(ownRegister, "the quay", "the dock")).shows(say("update.private"))
 	ran{0, o.saved("register.yaml")}.exit(t, 0, "Market cameras", "the dock", "Our own words.")
@@ -175,7 +195,7 @@ func TestMarkedListOfPlacesFollowsItsTable(t *testing.T) {
 	t.Chdir(o.dir)
 	run(t, "import", "table", write(t, o.dir, "gates.csv", []byte(rows)), "--as", "gates", "--out", "gates.yaml").exit(t, 0)
 	write(t, o.dir, "gates.filings-only", nil)
-	o.command(rows+"Back door,52.4,4.9\n", "--as", "doors", "--mapping", o.allPublic("")).exit(t, 0, "not published (1)", "Nothing to publish")
+	o.command(rows+"Back door,52.4,4.9\n", "--as", "doors", "--mapping", o.allPublic("")).exit(t, 0, "Nothing to publish")
 	run(t, "validate", "--expand", "gates.yaml").exit(t, 0, "units: 601")
 }
 
@@ -188,14 +208,14 @@ func TestPublishColumnKeepsRowsPrivate(t *testing.T) {
 	for _, words := range [][]string{{";no", ";"}, {";no", ";ask legal"}} {
 		o.dir = filepath.Dir(write(t, t.TempDir(), "cityproof.yaml", []byte(o.saved("cityproof.yaml"))))
 		write(t, o.dir, "register.mapping.yaml", []byte("columns:\n  Name: name\n  Description: summary\n"))
-		o.command(edited(rows, words...)).exit(t, 0, "not published (1)", "Nothing to publish")
+		o.command(edited(rows, words...)).exit(t, 0, "Nothing to publish")
 	}
 	for _, words := range [][]string{{"Publish", "Openbaar (ja/nee)", ";yes", ";ja", ";no", ";nee"}, {"Publish", "Publish 2027"},
 		{"Publish", "Confidential?", ";yes", ";", ";no", ";x"}, {";Publish", "", ";yes", "", ";no", ""}} {
 		o.command(edited(rows, words...)).exit(t, 2, "lacks columns", "Publish")
 	}
 	o.hides("staff.")
-	o.command(edited(rows, ";no", ";yes"), "--confirm", "all").exit(t, 0, "held back before", "Nothing to publish") // It may be an older file.
+	o.command(edited(rows, ";no", ";yes")).exit(t, 0, "Nothing to publish") // It may be an older file.
 	o.command(edited(rows, ";no", ";yes"), "--dry-run", "--confirm", "new/payroll").exit(t, 0, "Would publish")
 	o.command(edited(rows, ";no", ";yes"), "--confirm", "new/payroll").exit(t, 0, "1 new")
 	o.ask("show", "dep/2").exit(t, 0, "Pays staff.")
@@ -239,12 +259,12 @@ func TestPrivateChoicesOfAMappingOutlastIt(t *testing.T) {
 	o := startDesk(t, false)
 	const mapping = "columns:\n  Name: name\n  Description: summary\n  Vendor: unused\n  Web: publish\n"
 	const rows = "Name;Description;Vendor;Web\nBins;Plans rounds.;Secret Ltd;yes\n"
-	o.command(rows+"Staff watch;Secret checks on staff.;;no\n", "--mapping", o.allPublic(mapping)).exit(t, 0, "not published (1)", "In the log")
+	o.command(rows+"Staff watch;Secret checks on staff.;;no\n", "--mapping", o.allPublic(mapping)).exit(t, 0, "In the log")
 
 	o.moveToNewFolder()
 	o.command("Name;Description\nBins;Plans rounds.\nStaff watch 2;Secret checks on all staff.\n").exit(t, 2, "lacks columns", "Web")
 	o.command(edited(rows, "Web", "Online")+"Tips;Secret tips.;;no\n").exit(t, 2, "lacks columns", "Web")
-	o.command(rows+"Tips;Secret tips.;;no\n").exit(t, 0, "not published (1)", "Nothing to publish")
+	o.command(rows+"Tips;Secret tips.;;no\n").exit(t, 0, "Nothing to publish")
 	o.hides("Secret")
 }
 

@@ -36,7 +36,7 @@ if (process.argv[3] === "package") {
 // The proof line has a budget, and a site is lone, a pilot or in an alliance. So each kind gets a script without the statements
 // that have another kind's label. None gets those labelled "brought", which are for files that a reader brings to the form.
 const shortened = { ...options, mangleProps: internal };
-await build({ ...shortened, entryPoints: ["src/start.ts", "src/save.ts", "src/wholeline.ts", "src/invitation.ts", "src/once.ts"] });
+await build({ ...shortened, entryPoints: ["src/start.ts", "src/save.ts", "src/wholeline.ts", "src/invitation.ts", "src/once.ts", "src/ticks.ts"] });
 await build({ ...shortened, entryPoints: ["src/line.ts"], dropLabels: ["lone", "pilot", "brought"] });
 await build({ ...shortened, entryPoints: { lone: "src/line.ts" }, dropLabels: ["alliance", "independent", "pilot", "brought"] });
 // A pilot has an alliance's receipts, but lacks what is labelled "independent": the only way to a green line.

@@ -129,7 +129,7 @@ var scripts = sync.OnceValues(func() (string, map[string][]byte) {
 
 // DeskScripts has, below dist/, the scripts that the desk and its gate serve.
 //
-//go:embed dist/invitation.js dist/once.js
+//go:embed dist/invitation.js dist/once.js dist/ticks.js
 var DeskScripts embed.FS
 
 // InvitationPath returns the path among Files of the script that carries an invitation's code to a gate.

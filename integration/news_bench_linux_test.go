@@ -86,7 +86,7 @@ func updateLongSystems(b *testing.B, programs string) *member {
 	m.loneCommand(slices.Concat(update, []string{"--mapping", "written.yaml"})...)
 
 	noError(b, os.WriteFile(m.a.file("systems.csv"), []byte(strings.ReplaceAll(table, ".,In use", " and more.,In use")), 0o600))
-	m.loneCommand(slices.Concat(update, []string{"--confirm", "all"})...)
+	m.loneCommand(update...)
 	awaitRest(b, m.process().Pid)
 	return m
 }

@@ -50,6 +50,9 @@ func (u *updating) reviewRows(a *app.App, im *importing, plan *tables.Plan, c *u
 	}
 
 	c.IsReviewed = true
+	if u.dryRun && shown.why != "" && !plan.IsEmpty() {
+		a.Say("%s", a.Fit("A person must read these rows before they are signed, because "+whyReview[shown.why]+"."))
+	}
 	if slices.ContainsFunc(u.confirmed, isCode) {
 		a.NoteIdle("confirm", "this run needs no code")
 	}

@@ -39,7 +39,7 @@ func BenchmarkDossierBesideRelease(b *testing.B) {
 	english, err := os.ReadFile(settings)
 	noError(b, err)
 	noError(b, os.WriteFile(settings, []byte(strings.Replace(string(english), "language: en", "language: nl", 1)), 0o600))
-	noError(b, os.WriteFile(filepath.Join(c.home, town, "public.yaml"), []byte(allPublic), 0o600))
+	noError(b, os.WriteFile(filepath.Join(c.home, town, "public.yaml"), []byte(wholeFile), 0o600))
 	c.run(town, "import", "table", "rows.csv", "--mapping", "public.yaml")
 	c.run(town, "publish", "rows.drafts.jsonl", "--yes", "--final")
 	questions := map[string][]string{

@@ -13,6 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
+// wholeFile is the mapping of a table that a script may publish although it leaves columns out.
+const wholeFile = "public: file\n"
+
 // importedTable is an invented table for the real command.
 type importedTable struct {
 	name  string
@@ -114,7 +117,7 @@ func (c importedTable) updateByTurns(b *testing.B, programs [2]string, rows, era
 	if erasedNames > 0 {
 		eraseNames(b, m, signing, erasedNames)
 	}
-	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(allPublic), 0o600))
+	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(wholeFile), 0o600))
 	update := append([]string{"import", "table", "rows", "--mapping", "public.yaml", "--update"}, c.args...)
 	c.write(b, m.a.file("rows"), rows)
 	m.must(0, cityproof, slices.Concat(update, signing)...)

@@ -349,3 +349,12 @@ func TestWithheldListIsNoFileOfATypedRecord(t *testing.T) {
 		t.Errorf("an amendment exits with %d:\n%s%s", r.code, r.out, r.err)
 	}
 }
+
+func TestAnImportThatWasWithdrawnByHandIsReinstatedAsOne(t *testing.T) {
+	f := startFolders(t)
+	f.job(suppliedSystems).exit(t, 0)
+	f.sign("withdraw", "dep/1", "--reason", "It has ended.").exit(t, 0)
+	f.job(suppliedSystems).exit(t, 0, "cityproof reinstate")
+	f.sign("reinstate", "dep/1", "--reason", "It is back.").exit(t, 0)
+	f.ask("show", "dep/1", "--json").exit(t, 0, "IMPORTED_BY_CITY", "REINSTATE")
+}

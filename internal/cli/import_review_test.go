@@ -138,6 +138,13 @@ func TestSavedDraftsLoseTheirMarginsOnceTheyAreSigned(t *testing.T) {
 	f.wantRecords(12)
 }
 
+func TestSavedDraftsOfAMappingThatAsksGetAReview(t *testing.T) {
+	f := startFolders(t)
+	f.draft(suppliedSystems, mappingFlag(t, "public: ask\n")...)
+	reviewed(t, f.sign, "publish", "drafts").exit(t, 0)
+	f.wantRecords(2)
+}
+
 func TestAFileOfPlacesNeedsAReviewUnlessItIsPublic(t *testing.T) {
 	f := startFolders(t)
 	write(t, ".", "places.csv", []byte("Location,Latitude,Longitude,Note\nMarket,52.3731,4.8926,Ask Tarvex\n"))

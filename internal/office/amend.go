@@ -17,7 +17,7 @@ import (
 
 // applyAmendments completes the drafts that refer to an existing record. It fetches and verifies the
 // current revision, applies the changes, and makes that revision the draft's Base.
-// It returns the amendments of imported records that don't say whether they complete them.
+// It returns the amendments and reinstatements of imported records that don't say whether they complete them.
 func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in Folder, log *History) (imported []*draft.Draft, _ error) {
 	for _, d := range drafts {
 		if d.Operation == declaration.Publish || d.Kind() != "" && len(d.Set) == 0 && !hasBase(d) {
@@ -44,7 +44,7 @@ func (o *Office) applyAmendments(ctx context.Context, drafts []*draft.Draft, in 
 			d.Provenance = declaration.ImportedByOthers // an observer's correction leaves it a copy
 		}
 		_, stated := d.Lines["provenance"]
-		if !shown && !stated && !d.Provenance.Imported() && d.Operation == declaration.Amend && current.Statement.Provenance == declaration.ImportedByCity {
+		if !shown && !stated && !d.Provenance.Imported() && d.Operation != declaration.Withdraw && log.isImported(current) {
 			imported = append(imported, d)
 		}
 		if err := settleDay(d, current.Statement, o.Now()); err != nil {

@@ -105,6 +105,19 @@ func (h *History) Record(subject declaration.Subject) *declarationv1.Body {
 	return body
 }
 
+// isImported reports whether the city has imported a revision, or the one that it withdraws.
+func (h *History) isImported(rec *client.Record) bool {
+	if s := rec.Statement; s.Operation == declaration.Withdraw {
+		before, err := h.records().Link(h.ctx, s.Subject.String(), s.Revision-1)
+		if err != nil {
+			h.fail(err)
+			return false
+		}
+		rec = before
+	}
+	return rec.Statement.Provenance == declaration.ImportedByCity
+}
+
 // WasOwn implements changes.History.
 func (h *History) WasOwn(subject declaration.Subject) bool {
 	own, known := h.owned[subject]

@@ -90,7 +90,7 @@ func titleOf(row update.ReviewedRow) string {
 		state = "now private"
 	}
 	if row.IsList {
-		return fmt.Sprintf("the list %s as a whole (%s)", nameOfRow(row.Row), state)
+		return fmt.Sprintf("the list %s as a whole, once every row has its yes (%s)", nameOfRow(row.Row), state)
 	}
 	return fmt.Sprintf("%s%s (%s)", lineOf(row.Sheet, row.Line), nameOfRow(row.Row), state)
 }
@@ -193,6 +193,7 @@ type reviewJSON struct {
 }
 
 const reviewHelp = `A line with + would be published, and one with - would be taken back. What is marked (private) stays private.
+A missing row is taken back only if it is withdrawn, as by --withdraw KEY.
 If all that may be public, run the same command again with --confirm %s
 That leaves out each row with a "!". To publish one of those too, add --confirm KEY with the key in its brackets.
 

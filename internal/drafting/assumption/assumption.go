@@ -77,7 +77,9 @@ func IsNote(u draft.Unknown) bool { return u.Why == why }
 // About returns what an import assumes of a table as a whole.
 func About(in *importer.Input) (all []Assumption) {
 	for _, q := range in.OpenRowQuestions() {
-		all = append(all, Assumption{Question: string(q)})
+		if q != mapping.Public || !in.Mapping.AsksPublic { // The review asks that of each row.
+			all = append(all, Assumption{Question: string(q)})
+		}
 	}
 	const named, longest = 8, 60
 	var heads []string

@@ -36,8 +36,8 @@ type said struct {
 	// Places has the rows of a list. In a card it lacks those that Listed stands for.
 	Places []savedPlace  `json:"places,omitempty"`
 	Listed *listedPlaces `json:"listed,omitempty"`
-	// IsBare says that a list's columns of details were empty throughout, so that a filled cell is a change.
-	IsBare bool `json:"bare,omitempty"`
+	// Details is emptyDetails or filledDetails for a list whose mapping has published a column as it is written.
+	Details string `json:"details,omitempty"`
 	// HasWords says that the row was read by a release that keeps words.
 	HasWords bool `json:"has_words,omitempty"`
 	// Unread has the fingerprints of the cells that gave neither codes nor words.

@@ -28,7 +28,7 @@ type Cells struct {
 func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 	cells := Cells{points: map[[2]int32]bool{}}
 	cells.names = cellsFor(t, mappings, nameKey, mapping.Name, mapping.Label, mapping.Address, mapping.LotAddress)
-	cells.ids = cellsFor(t, mappings, strings.TrimSpace, mapping.ID)
+	cells.ids = cellsFor(t, mappings, strings.TrimSpace, mapping.ID, mapping.SiteID)
 	if len(cells.ids) > 0 {
 		cells.about = cellsFor(t, mappings, nameKey, mapping.Summary, mapping.Purpose)
 	}
@@ -158,19 +158,20 @@ func (t *Town) SharedWith(card *Card, cells Cells) (shared int) {
 }
 
 // sharedBy counts the places of a list that a file has, or else the record itself. Streets have the same
-// names in all lists, so a name counts for a place only if one of the two has no point.
+// names in all lists, so a name counts for a place only beside its id, or if one of the two has no point.
 func (t *Town) sharedBy(r *Record, cells Cells) (shared int) {
 	if !isList(r) {
 		return count(cells.names[describe(r.Body).Name] || cells.hasRenamed(r.Body))
 	}
 	sites, _ := t.c.sitesOf(r) // Comparing reports a list that can't be read.
 	for _, s := range sites {
+		first, _, _ := strings.Cut(s.GetLabel(), ", ") // It may be joined of a name and an address.
+		hasName := cells.names[nameKey(s.GetLabel())] || cells.names[nameKey(first)]
 		if p := cmp.Or(s.GetPoint(), append(s.GetArea().GetCorners(), nil)[0]); p != nil && len(cells.points) > 0 {
-			shared += count(cells.points[[2]int32{p.GetLatitudeE7(), p.GetLongitudeE7()}])
+			shared += count(cells.points[[2]int32{p.GetLatitudeE7(), p.GetLongitudeE7()}] || hasName && cells.ids[s.GetId()])
 			continue
 		}
-		first, _, _ := strings.Cut(s.GetLabel(), ", ") // It may be joined of a name and an address.
-		shared += count(cells.names[nameKey(s.GetLabel())] || cells.names[nameKey(first)])
+		shared += count(hasName)
 	}
 	return shared
 }

@@ -82,8 +82,8 @@ type pair struct {
 	drafts []*draft.Draft
 	next   *said
 	effects
-	gone []*Record // assessments whose cell was emptied
-	why  Why       // a record that the file lacks is missing only if this is empty
+	gone []goneAssessment
+	why  Why // a record that the file lacks is missing only if this is empty
 
 	filing *privateSystem // the draft that the row had while a rule kept it private
 
@@ -94,6 +94,12 @@ type pair struct {
 	isChosen   bool // the officer has said that it continues its record
 
 	list // of a table of places
+}
+
+// goneAssessment is one whose cell was emptied, with what that cell has said.
+type goneAssessment struct {
+	*Record
+	base *declarationv1.Body
 }
 
 // candidate is a record that a row may continue.
@@ -150,6 +156,7 @@ func (c *comparison) run(in *importer.Input, opt importer.Options, memory []byte
 	if c.memory, err = parseMemory(c.given.memory); err != nil {
 		return err
 	}
+	c.indexNoes()
 	c.reserveNicknames()
 	c.opt.Taken = func(nickname string) bool { return c.nicknames[nickname] || opt.Taken != nil && opt.Taken(nickname) }
 	if c.trace, err = in.Trace(c.opt); err != nil {
@@ -283,7 +290,7 @@ func (c *comparison) saidBy(system *importer.System, m *mapping.Mapping) *said {
 	}
 	if c.isPlaces {
 		s.Group = fingerprint(system.Group[:]...)
-		s.IsBare = m.Has(mapping.Text) && system.Details.Cells() == nil
+		s.Details = detailsSaid(system, m)
 		for _, column := range c.trace.Shared {
 			s.Shared = append(s.Shared, column.To)
 		}

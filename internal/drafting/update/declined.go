@@ -22,6 +22,8 @@ import (
 // declined is such a row.
 type declined struct {
 	Marks []string `json:"marks"`
+	// Text is the fingerprint of a system's description.
+	Text string `json:"text,omitempty"`
 	// By stands for the rule or the marked draft that keeps it private, or is byHiding. It is empty for a person's no.
 	By string `json:"by,omitempty"`
 	// On is the day on which it was first kept out. Release 0.9.0 noted none.
@@ -40,10 +42,11 @@ type marks struct {
 	all []string
 	// number is that of an id which is a bare number, or "". Any table has a row 3.
 	number string
+	text   string // see declined.Text
 }
 
 func (m marks) declinedBy(by string, now time.Time) declined {
-	return declined{Marks: m.all, By: by, On: declaration.DateOf(now).String()}
+	return declined{Marks: m.all, Text: m.text, By: by, On: declaration.DateOf(now).String()}
 }
 
 func nameMark(name string) string { return fingerprint("name", name) }
@@ -81,6 +84,7 @@ func (m *marks) addLabel(label string) {
 
 func marksOfSystem(b *declarationv1.Body) (m marks) {
 	s := describe(b)
+	m.text = textMark(b)
 	for _, name := range declaration.Name(b).GetTexts() { // Another sheet may have only its translation.
 		if key := nameKey(name.GetValue()); key != "" && !slices.Contains(m.all, nameMark(key)) {
 			m.all = append(m.all, nameMark(key))
@@ -335,7 +339,7 @@ func (c *comparison) declinedAfter(held, isShown map[string]bool) (ofCard, ofFol
 		case !held[a.row.Key]:
 		case a.row.Doubt == HeldBefore && a.isListed: // Deleting its entry of the stop list frees it.
 		case a.row.Doubt == HeldBefore:
-			added = append(added, declined{Marks: a.marks.all, By: a.heldBy, On: a.row.KeptOutOn})
+			added = append(added, declined{Marks: a.marks.all, Text: a.marks.text, By: a.heldBy, On: a.row.KeptOutOn})
 		case isShown[a.row.Key] && a.row.State == New:
 			added = append(added, a.marks.declinedBy("", c.opt.Now))
 		}
@@ -395,7 +399,7 @@ func withDeclined(rows, added []declined) []declined {
 			at[key] = len(rows)
 			rows = append(rows, row)
 		default:
-			rows[i].IsOwn = rows[i].IsOwn && row.IsOwn
+			rows[i].IsOwn, rows[i].Text = rows[i].IsOwn && row.IsOwn, cmp.Or(row.Text, rows[i].Text)
 			if rows[i].By != "" && row.By != byHiding { // No rule undoes a person's no.
 				rows[i].By = row.By
 			}

@@ -16,6 +16,28 @@ import (
 // This file lets the details of a list's places follow the table. They are not merged: the file is
 // made anew for the places that the record has once its drafts are signed.
 
+// The values of said.Details.
+const (
+	emptyDetails  = "empty"
+	filledDetails = "filled"
+)
+
+func detailsSaid(system *importer.System, m *mapping.Mapping) string {
+	switch {
+	case !m.Has(mapping.Text):
+		return ""
+	case system.Details.Cells() == nil:
+		return emptyDetails
+	}
+	return filledDetails
+}
+
+// regainsDetails reports whether a record lacks details only because their cells were empty, or because they went with
+// a correction of its places.
+func (p *pair) regainsDetails() bool {
+	return p.base.Details == emptyDetails || p.base.Details == filledDetails && (p.isCorrected || len(p.spare) > 0)
+}
+
 // takeDetails takes the details out of a body, and returns a function that puts them back.
 func takeDetails(b *declarationv1.Body) (putBack func()) {
 	files := slices.DeleteFunc(slices.Clone(b.GetAttachments()), func(a *declarationv1.Attachment) bool { return !declaration.IsDetails(a) })
@@ -84,11 +106,38 @@ func (c *comparison) noteDetails(p *pair, details *importer.Details, sites []*de
 	if err != nil {
 		return err
 	}
-	if earlier == nil && p.base.IsBare {
+	if earlier == nil && p.regainsDetails() {
 		earlier = details.Emptied()
 	}
-	p.details = details.Since(earlier)
+	p.details = slices.Concat(details.Since(earlier), c.droppedDetails(p, details, earlier))
 	return nil
+}
+
+// droppedDetails returns the published cells of the columns that a list's new details lack, as far as the file no longer
+// publishes them. Otherwise the whole list says them now.
+func (c *comparison) droppedDetails(p *pair, details, earlier *importer.Details) (dropped []importer.ChangedDetail) {
+	columns := map[string]int{} // of the file, or -1
+	for _, head := range earlier.Heads() {
+		if inFile := c.in.Mapping.HeadOf(head); !slices.Contains(details.Heads(), head) {
+			columns[head] = -1
+			if column := c.in.Mapping.Column(inFile); column != nil && column.To.IsPublished() {
+				columns[head] = c.in.Table.Column(inFile)
+			}
+		}
+	}
+	if len(columns) == 0 {
+		return nil
+	}
+
+	cellsAt := earlier.Finder()
+	for _, s := range p.new {
+		for _, was := range cellsAt(s.place.Site) {
+			if col, isDropped := columns[was.Head]; isDropped && (col < 0 || c.in.Table.Rows[s.place.Row-1].Cell(col) == "") {
+				dropped = append(dropped, importer.ChangedDetail{Place: siteName(s.place.Site), Head: was.Head, Old: was.Value, Row: s.place.Row})
+			}
+		}
+	}
+	return dropped
 }
 
 // addChangedDetails makes a changed row of each place whose details are all that its list's drafts
@@ -152,7 +201,7 @@ func (c *comparison) offerKinds(p *pair, earlier *importer.Details, sites []*dec
 }
 
 // withDetails gives the drafts of a list the details of its sites. A record that has no words from
-// these columns is only offered them, unless those were empty.
+// these columns is only offered them, unless it regains them.
 func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declarationv1.Site) ([]*draft.Draft, error) {
 	details, err := c.detailsOf(p, sites)
 	if err != nil {
@@ -165,7 +214,7 @@ func (c *comparison) withDetails(p *pair, drafts []*draft.Draft, sites []*declar
 	if !isPublished && (says == nil || c.erasuresOf(p.record) > 0) {
 		return drafts, nil
 	}
-	if !isPublished && !c.addsWords && !p.base.IsBare {
+	if !isPublished && !c.addsWords && !p.regainsDetails() {
 		for _, summed := range says {
 			p.offered = append(p.offered, Cell{summed.Head, summed.Value})
 		}
@@ -201,12 +250,23 @@ func (c *comparison) losesTotal(p *pair, sites []*declarationv1.Site, isEdited b
 	return isEdited && (lacksCount || hasPlaceless)
 }
 
+// regainsTotal reports whether a list lacked a total only because some of its places had no number, and now all have one.
+func (p *pair) regainsTotal(sites []*declarationv1.Site) bool {
+	lacksCount := func(s *declarationv1.Site) bool { return s.Units == nil }
+	return p.system != nil && p.system.Drafts[0].Body.GetDeployment().GetUnits() == devicesAt(sites) && len(sites) > 0 &&
+		slices.ContainsFunc(p.sites, lacksCount) && !slices.ContainsFunc(sites, lacksCount)
+}
+
+func devicesAt(sites []*declarationv1.Site) (n uint32) {
+	for _, s := range sites {
+		n += unitsOf(s)
+	}
+	return n
+}
+
 // withoutCount takes a number of devices out of a list's record, if it only counted the rows.
 func (c *comparison) withoutCount(p *pair, drafts []*draft.Draft) []*draft.Draft {
-	rows := uint32(0)
-	for _, s := range p.sites {
-		rows += unitsOf(s)
-	}
+	rows := devicesAt(p.sites)
 	for _, s := range p.old {
 		if s.key == "" { // It is no place, and its devices are in the total.
 			rows += s.devices

@@ -139,8 +139,9 @@ func TestAColumnOfDetailsComesBackAfterItWasEmpty(t *testing.T) {
 		c := newCity(t)
 		c.opt.As = "cams"
 		c.publishOwnColumns(facing)
-		for _, file := range files {
-			c.bring(file, "*")
+		c.bring(files[0], "*")
+		if len(files) > 1 {
+			c.bring(empty, "changed Market", "changed Shelter", "changed Bridge")
 		}
 
 		r := c.compare(facing)

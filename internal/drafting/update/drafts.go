@@ -204,15 +204,18 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 			drafts = append(drafts, cloneDraft(d))
 		}
 	}
+	next = p.next
 	for _, r := range p.gone {
 		if choices.Yes[r.Key()] {
-			drafts = append(drafts, c.revise(r, declaration.Withdraw, editable(r.Body)))
+			drafts = append(drafts, c.revise(r.Record, declaration.Withdraw, editable(r.Body)))
+			next = new(*next) // Its cell is news once it is filled again.
+			next.Bodies = slices.DeleteFunc(slices.Clone(next.Bodies), func(b stored) bool { return b.Body == r.base })
 		}
 	}
 	if !c.isPlaces {
-		return c.withReinstated(p, drafts), p.next, nil
+		return c.withReinstated(p, drafts), next, nil
 	}
-	if next = p.next; p.system == nil && p.trust == remembered {
+	if p.system == nil && p.trust == remembered {
 		next = p.base
 	}
 	drafts, err = c.withSites(p, drafts, choices)
@@ -381,6 +384,9 @@ func (c *comparison) withSites(p *pair, drafts []*draft.Draft, choices Choices) 
 	d := drafts[0]
 	if dep := d.Body.GetDeployment(); dep.Units != nil && !losesTotal && !c.in.Mapping.Has(mapping.Units) {
 		dep.Units = new(uint32(min(max(int64(dep.GetUnits())+int64(e.devices), 0), math.MaxInt32)))
+	}
+	if dep := d.Body.GetDeployment(); dep.Units == nil && p.regainsTotal(e.out) && !c.in.Mapping.Has(mapping.Units) {
+		dep.Units = new(devicesAt(e.out))
 	}
 	dropSites(d.Body)
 	for _, list := range c.listed[p.record.Body].From { // An officer's own file is a list only if it held the sites.

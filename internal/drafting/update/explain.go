@@ -105,7 +105,7 @@ func (c *comparison) explain() error {
 		h.drafts = drafts
 		for i, list := range draft.Explain(drafts, h, c.opt.Now) {
 			to := whole
-			if slices.Contains(p.gone, c.bySubject[drafts[i].Target]) {
+			if slices.ContainsFunc(p.gone, func(r goneAssessment) bool { return r.Key() == drafts[i].Target }) {
 				to = rows[drafts[i].Target]
 			}
 			if to != nil {

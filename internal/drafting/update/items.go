@@ -117,7 +117,7 @@ func (m *merger) list(path string, fd protoreflect.FieldDescriptor, s sides) {
 	}
 	for _, f := range l.file {
 		// The words of a period depend on the other periods, and on the program's version.
-		if f.ours != nil && f.base != nil && !f.isGone && (fd.Name() != "retention" || slices.Contains(m.changed, path)) {
+		if f.ours != nil && f.base != nil && !f.isGone && (fd.Name() != "retention" || m.isTouched || slices.Contains(m.changed, path)) {
 			l.mergeInto(f.ours, f)
 		}
 	}

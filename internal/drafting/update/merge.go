@@ -193,7 +193,7 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 		s.ours.Clear(fd)
 		m.change(path)
 	}
-	if isEmpty && slices.Contains(m.changed, path) {
+	if (isEmpty || !isSaid && path == purposePath && !isDerived) && slices.Contains(m.changed, path) {
 		m.empty(path)
 	}
 }

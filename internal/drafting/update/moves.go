@@ -11,6 +11,7 @@ import (
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -136,6 +137,9 @@ func (c *comparison) compareRow(s *spot) {
 	row := c.rowOf(s)
 	m := &move{old: s.other, new: s, key: row.Key}
 	isInRecord := s.isInRecord()
+	if old := m.old; old != nil && old.at < 0 && old.key != "" && old.of.trust == remembered && !isInRecord {
+		m.old, s.isStruck = nil, true
+	}
 	switch old := m.old; {
 	case old == nil && isInRecord, old != nil && isRereadOf(s, old):
 		c.Unchanged++
@@ -145,6 +149,7 @@ func (c *comparison) compareRow(s *spot) {
 	case old == nil:
 		c.marking.holdPlace(m)
 	default:
+		c.noteUnreadPoint(s, row)
 		row.State, row.Cells = Changed, c.changedCells(s, old)
 		m.fields = differing(s, old)
 		isAsBefore := m.fields == nil && old.of == s.of
@@ -162,6 +167,17 @@ func (c *comparison) compareRow(s *spot) {
 		}
 	}
 	c.moves, c.Rows = append(c.moves, m), append(c.Rows, row)
+}
+
+// noteUnreadPoint tells of a published point whose cells can no longer be read. It stays until they are corrected.
+func (c *comparison) noteUnreadPoint(s *spot, row Row) {
+	point := s.site.ProtoReflect().Descriptor().Fields().ByName("point")
+	isUnread := s.place.Silent.Has(point) && !s.place.Blank.Has(point)
+	hasColumn := slices.ContainsFunc(c.used, func(column usedColumn) bool { return mapping.IsCoordinate(column.to) })
+	if isUnread && s.other.site.Point != nil && s.site.Point == nil && hasColumn {
+		c.Notes = append(c.Notes, Note{Key: row.Key, Why: Unread, Line: row.Line, Sheet: row.Sheet, Name: row.Name, Subject: row.Subject,
+			Fields: []string{sitesPath + ".point"}, IsUnsettled: true})
+	}
 }
 
 // agrees reports whether the record has the row's site, and says nothing else of it than the row.
@@ -333,10 +349,9 @@ func (c *comparison) compareList(p *pair) {
 // show, the system keeps what that row may have said.
 func (c *comparison) mergeList(p *pair, stays func(*move) bool) {
 	sc := c.scopeOf(p, p.candidate, p.record)
-	isTouched := false
 	for _, m := range c.moves {
 		sc.onlyAdds = sc.onlyAdds || m.new == nil && m.old.of == p && stays(m)
-		isTouched = isTouched || m.new != nil && m.new.of == p
+		sc.isTouched = sc.isTouched || m.new != nil && m.new.of == p
 	}
 	if sc.onlyAdds { // That row may be the first that began, or the last that ends.
 		was, is := p.record.Body.GetDeployment(), p.system.Drafts[0].Body.GetDeployment()
@@ -348,7 +363,7 @@ func (c *comparison) mergeList(p *pair, stays func(*move) bool) {
 		}
 	}
 	c.merge(p, sc)
-	if sc.onlyAdds && !isTouched {
+	if sc.onlyAdds && !sc.isTouched {
 		p.drafts, p.effects = nil, effects{}
 		p.next.Bodies, p.next.Columns = p.base.Bodies, p.base.Columns
 		if p.trust != remembered { // The next update compares these cells with the record itself.

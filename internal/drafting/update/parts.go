@@ -89,6 +89,9 @@ func (p *pair) draftsOf(kind declaration.Kind) []*draft.Draft {
 	return slices.DeleteFunc(slices.Clone(p.system.Drafts), func(d *draft.Draft) bool { return d.Kind() != kind })
 }
 
+// systemsDataPaths are the fields of a data use by which the rules judge its system.
+var systemsDataPaths = []string{"data_use.identifiability", "data_use.special_category", "data_use.government_access"}
+
 // merge fills in a pair's drafts, its next base and its effects.
 func (c *comparison) merge(p *pair, sc *scope) {
 	next := *p.says
@@ -104,6 +107,10 @@ func (c *comparison) merge(p *pair, sc *scope) {
 		system.GetDeployment().DataUses, isChanged = []string{use.Nickname()}, true
 	}
 	c.mergeAssessments(p, sc)
+
+	// The rules refuse a data use that leaves its system incomplete, unless that is signed with it as an import.
+	bearsOnSystem := func(path string) bool { return slices.Contains(systemsDataPaths, path) }
+	isChanged = isChanged || p.kind() == declaration.Deployment && p.record.Statement.Provenance.Imported() && slices.ContainsFunc(p.changed, bearsOnSystem)
 	if isChanged {
 		p.drafts = slices.Insert(p.drafts, 0, c.revise(p.record, declaration.Amend, system))
 	}
@@ -249,7 +256,7 @@ func (c *comparison) mergeAssessments(p *pair, sc *scope) {
 		}
 		p.follow(base, &effects{}) // It is asked about until it is withdrawn.
 		if isMapped && state != importer.Unread && !sc.onlyAdds {
-			p.gone = append(p.gone, r)
+			p.gone = append(p.gone, goneAssessment{r, base})
 		}
 	}
 }

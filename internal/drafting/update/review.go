@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
@@ -110,6 +111,7 @@ type reviewer struct {
 	arrivals  map[string]Row                   // by key
 	moves     map[string][]*move               // by key
 	details   map[int][]importer.ChangedDetail // by row
+	detailsAt map[*pair]func(*declarationv1.Site) []declaration.Cell
 }
 
 // Review returns what the drafts would sign if every row had its yes. Of the choices it takes only whether words
@@ -122,6 +124,7 @@ func (r *Result) Review(l *words.Language, choices Choices) (*Review, error) {
 	v := &reviewer{comparison: c, review: &Review{}, published: c.in.PublishedColumns()}
 	v.valueLister = newValueLister(l, c.fileOrAttachment)
 	v.arrivals, v.moves, v.details = map[string]Row{}, map[string][]*move{}, map[int][]importer.ChangedDetail{}
+	v.detailsAt = map[*pair]func(*declarationv1.Site) []declaration.Cell{}
 	for _, a := range c.arrivals {
 		v.arrivals[a.row.Key] = a.row
 	}
@@ -280,7 +283,7 @@ func (v *reviewer) addPlace(row Row) {
 	var old, new []value
 	isWhole := false // All its cells come into a list.
 	for _, m := range moves {
-		old = append(old, v.ofSite(m.before(), nil)...)
+		old = append(old, v.ofSite(m.before(), v.detailsThatGo(m))...)
 		switch {
 		case m.new == nil:
 		case m.before() == nil && !m.isMade || m.old.of != m.new.of:
@@ -307,6 +310,19 @@ func (v *reviewer) addPlace(row Row) {
 		}
 	}
 	v.addRow(row, v.differences(old, new))
+}
+
+// detailsThatGo returns the published details of a missing place.
+func (v *reviewer) detailsThatGo(m *move) []declaration.Cell {
+	if m.new != nil || m.old.at < 0 {
+		return nil
+	}
+	p := m.old.of
+	if v.detailsAt[p] == nil {
+		published, _ := importer.ReadDetails(p.record.Body, v.attachment, p.sites) // Making the drafts has reported that.
+		v.detailsAt[p] = published.Finder()
+	}
+	return v.detailsAt[p](p.sites[m.old.at])
 }
 
 // addOffers adds the words that records would gain. Those of a list are the cells of its places.

@@ -37,7 +37,7 @@ type Run struct {
 	Card *Card    `json:"card"`
 	New  []*entry `json:"new,omitempty"`
 	// Marks has, for each of those, what its row is known by, or each of its places. What is not signed is declined.
-	Marks map[string][][]string `json:"marks,omitempty"`
+	Marks map[string][]declined `json:"marks,omitempty"`
 	// Confirmed has the marks of those that may go out although something speaks against them.
 	Confirmed []string `json:"confirmed,omitempty"`
 	// IsPublic says that its drafts need no review.

@@ -38,7 +38,9 @@ type scope struct {
 	held, restarted map[string]Why
 	// onlyAdds says that some rows of a list were not read or are kept, so nothing is gone.
 	onlyAdds bool
-	omitted  omissions
+	// isTouched says that a list has a new or a changed row.
+	isTouched bool
+	omitted   omissions
 
 	columns           columns
 	filled            map[string]bool // see filledIn
@@ -155,6 +157,8 @@ func (sc *scope) isTakenBack(path string, fd protoreflect.FieldDescriptor) bool 
 		return false
 	case sc.isEmpty(path, fd):
 		return true
+	case path == purposePath: // Without a cell of its own, it has the rest of a long summary.
+		return sc.has(mapping.Purpose) && sc.cells[mapping.Purpose] == importer.Empty || !sc.has(mapping.Purpose) && sc.has(mapping.Summary)
 	case parent == "Site":
 		return !sc.silent.Has(fd)
 	case parent == "LegalBasis":

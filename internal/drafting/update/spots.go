@@ -49,6 +49,8 @@ type spot struct {
 	other *spot
 	// written is the site of a row of the file before it was masked, or nil.
 	written *declarationv1.Site
+	// isStruck says that the file has had the row before, and that somebody has taken it out of the record.
+	isStruck bool
 	// isSpare says that it is a site of the record, and was never a row.
 	isSpare bool
 }

@@ -196,6 +196,7 @@ func (c *comparison) pairSystems() error {
 	for j, found := range m.found {
 		c.pairs[j].candidate = found
 	}
+	c.unpairDeclined()
 	c.addUnpaired(o)
 	return nil
 }

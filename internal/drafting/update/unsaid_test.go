@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -107,10 +108,13 @@ func saysWhatAnImportDoes(c *city, file []byte) {
 	c.t.Helper()
 	valuesOf := func(of *city) (all []string) {
 		for _, r := range of.log().Records {
-			if r.Stands() {
-				b := proto.CloneOf(r.Body)
-				b.Nonce, b.Reason = nil, nil
-				all = append(all, fmt.Sprintln(b.GetDeployment(), b.GetDataUse(), declaration.Words(b)))
+			b := proto.CloneOf(r.Body)
+			if dep := b.GetDeployment(); dep != nil {
+				dep.DataUses = nil
+			}
+			isBare := b.GetDataUse() != nil && proto.Equal(b.GetDataUse(), &declarationv1.DataUse{Name: b.GetDataUse().GetName()}) // An import makes none.
+			if r.Stands() && !isBare {
+				all = append(all, strings.Join(strings.Fields(fmt.Sprintln(b.GetDeployment(), b.GetDataUse(), declaration.Words(b))), " "))
 			}
 		}
 		return slices.Sorted(slices.Values(all))
@@ -118,8 +122,8 @@ func saysWhatAnImportDoes(c *city, file []byte) {
 	fresh := newCity(c.t)
 	fresh.opt = c.opt
 	fresh.imports(file, nil)
-	if got, want := valuesOf(c), valuesOf(fresh); !slices.Equal(got, want) {
-		c.t.Errorf("the records say\n%s\nwant\n%s", got, want)
+	if diff := cmp.Diff(valuesOf(fresh), valuesOf(c)); diff != "" {
+		c.t.Errorf("the records differ from an import (-want +got):\n%s", diff)
 	}
 }
 
@@ -154,7 +158,6 @@ func TestAPlaceThatChangesAndLosesAColumnKeepsItsValue(t *testing.T) {
 		})
 	}
 }
-
 
 func TestAListKeepsTheColumnThatDividesIt(t *testing.T) {
 	file := lines(cameraHead+",Status", "Market,52.371,4.891,In use", "Station,52.372,4.892,Planned")
@@ -245,4 +248,3 @@ func TestAPlaceThatStaysKeepsTheStartOfItsSystem(t *testing.T) {
 		t.Errorf("with a yes the system starts on %s", start())
 	}
 }
-

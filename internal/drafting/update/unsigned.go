@@ -12,33 +12,37 @@ import (
 
 // noteMarks gives a run what its new rows are known by.
 func (c *comparison) noteMarks(out *Outcome) {
-	out.Run.Marks = map[string][][]string{}
+	out.Run.Marks = map[string][]declined{}
 	for _, d := range out.New {
 		p := out.pairs[d]
 		if out.Run.Marks[p.mark()] != nil {
 			continue
 		}
 		if !c.isPlaces {
-			out.Run.Marks[p.mark()] = [][]string{marksOfSystem(p.system.Drafts[0].Body).all}
+			m := marksOfSystem(p.system.Drafts[0].Body)
+			out.Run.Marks[p.mark()] = []declined{{Marks: m.all, Text: m.text}}
 			continue
 		}
 
-		var all [][]string
+		var all []declined
 		for _, s := range p.new {
 			var m marks
 			m.addSite(s.place.Site)
-			all = append(all, m.all)
+			all = append(all, declined{Marks: m.all})
 		}
 		out.Run.Marks[p.mark()] = all
 	}
 }
 
 // marksOfSigned returns those that a new entry's record has. ofRun has the marks of its row, or of its places.
-func marksOfSigned(e *entry, ofRun [][]string, sites []*declarationv1.Site) map[string]bool {
-	if e.Said.Places == nil { // No place was taken out or edited.
-		return setOf(slices.Concat(ofRun...))
-	}
+func marksOfSigned(e *entry, ofRun []declined, sites []*declarationv1.Site) map[string]bool {
 	var m marks
+	if e.Said.Places == nil { // No place was taken out or edited.
+		for _, row := range ofRun {
+			m.all = append(m.all, row.Marks...)
+		}
+		return setOf(m.all)
+	}
 	for _, site := range sites {
 		m.addSite(site)
 	}
@@ -57,9 +61,9 @@ func (r *Run) declineUnsigned(card *Card, signed map[string]map[string]bool, now
 		}
 		by := byDraft(assumption.Origin{Run: r.ID, Row: row.Mark})
 		isSettled[by] = true
-		for _, all := range r.Marks[row.Mark] {
-			if slices.ContainsFunc(all, func(mark string) bool { return !isSigned[mark] }) {
-				added = append(added, marks{all: all}.declinedBy(by, now))
+		for _, known := range r.Marks[row.Mark] {
+			if slices.ContainsFunc(known.Marks, func(mark string) bool { return !isSigned[mark] }) {
+				added = append(added, marks{all: known.Marks, text: known.Text}.declinedBy(by, now))
 			}
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 const (
@@ -345,8 +346,10 @@ func TestPlacesThatWereCorrectedOrAddedByHandStay(t *testing.T) {
 }
 
 func TestCoordinatesThatCannotBeReadChangeNothing(t *testing.T) {
-	bothWays(t, "cameras", cameras, func(_ *testing.T, c *city) {
-		c.unchanged(replace(cameras, "52.373", "ask Roads"))
+	bothWays(t, "cameras", cameras, func(t *testing.T, c *city) {
+		if r := c.unchanged(replace(cameras, "52.373", "ask Roads")); len(r.Undecided(update.Choices{})) != 1 {
+			t.Errorf("the notes are %q, want the row to wait for a correction", notes(r))
+		}
 		c.wantNotes(c.unchanged(replace(cameras, "Harbour,52.373", ",ask Roads")), "unseen Harbour")
 		c.unchanged(cameras)
 	})
@@ -410,4 +413,85 @@ func TestANewAssessmentCountsOnceItIsSigned(t *testing.T) {
 		c.want(c.compare(register), "missing Bins")
 		c.bring(replace(assessed, "2025-01-20", "2025-02-20"), "changed Bins")
 	})
+}
+
+func TestAnAssessmentComesBackWithItsCell(t *testing.T) {
+	emptied := replace(register, "2024-03-15", "")
+	for name, files := range map[string][][]byte{"emptied": {emptied}, "emptied while its row was gone": {lines(head, bins, lights), emptied}} {
+		c := newCity(t)
+		for _, file := range slices.Concat([][]byte{register}, files) {
+			c.bring(file, "*")
+		}
+		c.opt.Mapping = c.open(register).Mapping
+		c.opt.Mapping.AnswerRows(mapping.Public, mapping.RowAnswer{All: true, IsFile: true})
+		if r := c.compare(lines(head, bins, lights)); !r.Rows[0].Follows {
+			t.Errorf("%s: the row then waits as %q if it goes", name, r.Rows[0].Doubt)
+		}
+
+		c.bring(register, "changed Permits")
+		if c.unchanged(register); c.record("asm/2").Statement.Operation != declaration.Publish {
+			t.Errorf("%s: the system has no assessment", name)
+		}
+	}
+}
+
+func TestADataUseComesBackWithItsCell(t *testing.T) {
+	file := lines("Name,Description,Personal data", "Permits,Checks.,yes", "Bins,Predicts.,no")
+	c := newCity(t)
+	c.opt.Mapping = c.open(file).Mapping
+	for _, next := range [][]byte{file, replace(file, "yes", ""), file, replace(file, "no", ""), file} {
+		r := c.compare(next)
+		out := c.save(r, true)
+		if refused, err := r.SetApart(out, false); err != nil || refused != nil {
+			t.Fatalf("of\n%s these are set apart: %+v, %v", next, refused, err)
+		}
+		c.accept(out)
+		c.unchanged(next)
+	}
+}
+
+func TestAPlaceThatWasTakenOutOfItsRecordIsKeptOut(t *testing.T) {
+	c := newCity(t)
+	c.opt.As = "cameras"
+	c.imports(cameras, func(drafts []*draft.Draft) {
+		dep := drafts[0].Body.GetDeployment()
+		dep.Sites = slices.DeleteFunc(dep.Sites, func(s *declarationv1.Site) bool { return s.GetLabel() == "Harbour" })
+	})
+	for range 2 {
+		r := c.compare(cameras)
+		if c.wantNotes(r); len(r.Doubtful) != 1 || r.Doubtful[0].Doubt != update.HeldBefore || c.save(r, true).Changed != nil {
+			t.Fatalf("the rows %+v wait, want the harbour kept out", r.Doubtful)
+		}
+	}
+	if c.bringDespite(update.HeldBefore, cameras, "new Harbour"); !slices.Contains(labels(c), "Harbour") {
+		t.Errorf("after its own yes the places are %q", labels(c))
+	}
+	c.wantNotes(c.unchanged(cameras))
+}
+
+func TestAKeptOutRowIsKnownByADescriptionThatIsItsAlone(t *testing.T) {
+	const first, secret = "Name,Description\nBins,Predicts.\nChat,Answers.\n", "Tips,Links tips.\nCovert chat,Answers.\n"
+	c := newCity(t)
+	c.bring([]byte(first), "*")
+	r := c.compare([]byte(first + secret))
+	c.choose(r, update.Choices{Shown: []string{r.Rows[0].Key, r.Rows[1].Key}})
+
+	for file, want := range map[string]string{
+		first + "Tips v2,Links tips.\n":                "new Tips v2 held",
+		first + "Tips,Links tips.\nMail,Links tips.\n": "new Tips held, new Mail ",
+		first + "Lamps,Answers.\n":                     "new Lamps ",
+		"Name,Description\nBins,Predicts.\n" + secret:  "new Tips held, new Covert chat held, missing Chat ",
+	} {
+		review, err := c.compare([]byte(file)).Review(words.English(), update.Choices{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got []string
+		for _, row := range review.Rows {
+			got = append(got, fmt.Sprint(row.State, " ", row.Name, " ", row.Doubt))
+		}
+		if slices.Sort(got); !slices.Equal(got, slices.Sorted(strings.SplitSeq(want, ", "))) {
+			t.Errorf("%sgives %q, want %s", file, got, want)
+		}
+	}
 }

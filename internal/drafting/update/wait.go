@@ -32,7 +32,6 @@ const (
 
 // hold fills in Result.Doubtful.
 func (c *comparison) hold() error {
-	c.indexNoes()
 	c.arrivals = c.findArrivals()
 	if err := c.settleMissing(); err != nil {
 		return err
@@ -61,8 +60,9 @@ type tester struct {
 	// missingWithholders has the records of the missing rows that withhold a value. A row that renames one would publish it.
 	missingWithholders []*Record
 
-	struckEarlier map[string]bool // see findStruckEarlier
-	afterErasure  map[string]bool // see listsAfterErasure
+	lackedByText  map[string][]*declined // see findLacked
+	struckEarlier map[string]bool        // see findStruckEarlier
+	afterErasure  map[string]bool        // see listsAfterErasure
 	erased        map[string][]string
 }
 
@@ -122,8 +122,8 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 }
 
 func (t *tester) isKeptOut(a *arrival) bool {
-	isDeclined := a.isTwin
-	for _, n := range t.noes.find(a.marks) {
+	isDeclined := a.isTwin || slices.ContainsFunc(a.spots, func(s *spot) bool { return s.isStruck && !a.row.IsList })
+	for _, n := range slices.Concat(t.noes.find(a.marks), t.renamedNoes(a)) {
 		if !t.isFreed(n, a) && (!isDeclined || n.By == "") {
 			isDeclined = true
 			a.heldBy = n.By

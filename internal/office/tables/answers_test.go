@@ -1,13 +1,11 @@
 package tables_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/cityproof/cityproof/internal/drafting/assumption"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
 )
@@ -47,13 +45,11 @@ func TestAPlainYesBelongsToOneTable(t *testing.T) {
 		if diff := cmp.Diff(answers{mapping.Have: rule}, railway.In.Mapping.RowAnswers); diff != "" {
 			t.Errorf("another table with the same headers, with a person: %t (-want +got):\n%s", hasPerson, diff)
 		}
-		if _, open := signedBy(t, railway); !slices.ContainsFunc(open, isAboutPublic) {
-			t.Errorf("the drafts of another table, with a person: %t, ask only %v", hasPerson, open)
+		if draftsOf(t, railway).Run.IsPublic {
+			t.Errorf("the drafts of another table, with a person: %t, need no review", hasPerson)
 		}
 	}
 }
-
-func isAboutPublic(a assumption.Assumption) bool { return a.Question == string(mapping.Public) }
 
 func TestEachCardKeepsItsOwnAnswers(t *testing.T) {
 	c, folder := newCity(t), t.TempDir()

@@ -43,6 +43,7 @@ func (v *visit) columns() error {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.stale")}
 		return v.newColumnsPage(s).show(http.StatusConflict)
 	}
+	s.isFinished = false
 	s.state.IsSettled, s.HasPerson, s.Options.Declared = false, true, v.declared()
 	if isProgram {
 		s.leaveToProgram()

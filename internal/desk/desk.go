@@ -59,6 +59,7 @@ type Desk struct {
 	opts   Options
 	base   string // "/TOKEN", or "/CITY" behind a gate
 	origin string
+	startedAt time.Time
 	mux    *http.ServeMux
 	// judge is Access.Judge, except where a test has an alliance in memory.
 	judge func(ctx context.Context, city string, f func(*finding.Register) error) error
@@ -145,6 +146,7 @@ func New(opts Options) *Desk {
 		opts.Now = time.Now
 	}
 	d := &Desk{opts: opts, base: "/" + strings.ToLower(rand.Text()), mux: http.NewServeMux(), book: rulebook.Shipped(), final: map[string]bool{}}
+	d.startedAt = opts.Now()
 	d.judge = opts.Access.Judge
 	d.first = start.Progress{Folder: opts.Folder, Movable: opts.Movable, Gone: opts.Gone, Earlier: opts.Asked}
 	d.origin, d.own = "http://"+opts.Host, map[string]string{}

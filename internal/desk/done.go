@@ -70,7 +70,7 @@ func (v *visit) done() error {
 	}
 	for _, t := range v.desk.broughtTables() {
 		if t.SignedAs == name {
-			p.Next = slices.Insert(p.Next, 0, broughtTask(v.Language, t, v.Link("/update", "sheet", t.ID)))
+			p.Next = slices.Insert(p.Next, 0, broughtTask(v.Language, t, v.Link))
 		}
 	}
 	return v.show(http.StatusOK, "done", v.Say("desk.done"), p)

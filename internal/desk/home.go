@@ -109,7 +109,7 @@ func (v *visit) home() error {
 	}
 	p.Drafts = append(v.unfinishedOrders(), p.Drafts...)
 	for _, t := range v.desk.broughtTables() {
-		p.Brought = append(p.Brought, broughtTask(v.Language, t, v.Link("/update", "sheet", t.ID)))
+		p.Brought = append(p.Brought, broughtTask(v.Language, t, v.Link))
 	}
 	o := &owed{}
 	if p.Unknown = v.Offline(); p.Unknown == nil {

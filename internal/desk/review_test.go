@@ -199,6 +199,21 @@ func TestHerFileAndHerTicksOutlastTheDeskAndTheNode(t *testing.T) {
 	}
 }
 
+func TestMyDeskListsOnlyFilesWithSomethingToSign(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	settings := t.TempDir()
+	o := startDesk(t, false).publishRegister(ownRegister).sitAt(settings)
+	o.upload("register.csv", ownRegister).shows(say("update.same"))
+	o.tab().lacks(say("ticks.brought"))
+
+	o.upload("register.csv", edited(ownRegister, "the pond", "the lake"))
+	o.tab().press(say("ticks.forget")).lacks(say("ticks.brought"))
+	if found := filesWith(t, settings, "the lake"); found != nil {
+		t.Errorf("the desk has kept %v", found)
+	}
+}
+
 func TestAKeptAnswerDoesNotUndoAColleaguesDecision(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
@@ -283,4 +298,10 @@ func TestALongReviewInABrowser(t *testing.T) {
 		"desk": startDesk(t, true).home, "passphrase": passphrase, "rows": rows,
 		"first": shelved(1, rows, long+"Sorts post", notes), "next": shelved(1, rows, long+"Sorts mail", notes),
 	})
+}
+
+func TestTicksInABrowser(t *testing.T) {
+	t.Parallel()
+	run := testenv.Browser(t)
+	run(t, "deskticks.js", map[string]string{"pictures": os.Getenv("CITYPROOF_PICTURES"), "desk": startDesk(t, true).home, "passphrase": passphrase})
 }

@@ -31,7 +31,7 @@ var mayOpen = map[string]string{
 	"nobody":   `/close /try /admit /checks /checks/{city} /scores /late /late/{city} /letters /policies /round /round/remind/{year}/{city} /round/report/{year}`,
 	"officers": `/start /complaints /waiting /lost /files /people /erasures /stoplist /reveal/{kind}/{number} /erase/{kind}/{number}`,
 	"all": `/ /{$} /records /language/{tag} /undeclared /from /report/{year} /bring /filings /filings/{kind} /columns /columns/places /columns/rows /complete
-		/update /ticks /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
+		/update /update/forget /ticks /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
 		/drafts/{name}/table /drafts/{name}/check /drafts/{name}/places /drafts/{name}/done /drafts/{name}/file /drafts/{name}/workbook
 		/drafts/{name}/workbook/{id} /drafts/{name}/discard /drafts/{name}/withdraw /drafts/{name}/withhold /drafts/{name}/imported /drafts/{name}/suspend
 		/others/assessed /others/unlisted /help /help/{topic...} /progress

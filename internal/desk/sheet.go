@@ -12,6 +12,7 @@ import (
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/office/tables"
 	"github.com/cityproof/cityproof/internal/register/stoplist"
+	"github.com/cityproof/cityproof/internal/register/words"
 )
 
 // sheet is an uploaded table that has not become drafts yet. The desk works on one at a time.
@@ -25,7 +26,8 @@ type sheet struct {
 
 	isFormatGiven  bool // a program has brought it
 	wasUnlocked    bool // the folder's copies of the cards were refreshed for it
-	hasErasedWords bool // no copy of it is kept
+	// No copy is kept of a sheet with erased words, or of one that changes nothing.
+	hasErasedWords, isFinished bool
 
 	// isRestored says that it was read from the broughtFolder, and that no page has said so yet.
 	isRestored bool
@@ -79,7 +81,7 @@ func currentSheet(v *visit, id string) *sheet {
 		return d.sheet
 	}
 	if s, err := reopenSheet(v, kept[i], content); err == nil {
-		s.isRestored = kept[i].SignedAs == ""
+		s.isRestored = kept[i].SignedAs == "" && kept[i].BroughtAt.Before(d.startedAt)
 		d.sheet = s
 	}
 	return d.sheet
@@ -133,7 +135,7 @@ func (d *Desk) keepSheet() {
 			d.warnOfKept(folder.removeTable(other.ID))
 		}
 	}
-	if s.hasErasedWords {
+	if s.hasErasedWords || s.isFinished {
 		d.warnOfKept(folder.removeTable(s.state.ID))
 		return
 	}
@@ -184,9 +186,33 @@ func (d *Desk) warnOfKept(err error) {
 func (d *Desk) broughtTables() []broughtTable {
 	all := d.brought().tables()
 	s := d.sheet
-	if s == nil || s.target != nil || s.IsTrial {
+	if s == nil || s.target != nil || s.IsTrial || s.isFinished {
 		return all
 	}
 	all = slices.DeleteFunc(all, func(t broughtTable) bool { return t.ID == s.state.ID })
 	return append([]broughtTable{s.state}, all...)
+}
+
+// broughtTask leads to such a table. linkTo is frame.Visit.Link.
+func broughtTask(l *words.Language, t broughtTable, linkTo func(page string, query ...string) string) task {
+	out := task{When: words.Plain(l.Day(t.BroughtAt)), Title: words.Own(t.Name, ""), About: l.Say("ticks.unsigned")}
+	if t.SignedAs != "" {
+		out.Title = l.Say("ticks.waiting", "count", l.Number(t.Waiting))
+		out.About = words.Own(t.Name, "")
+	}
+	out.Action = link{l.Say("desk.action.continue"), linkTo("/update", "sheet", t.ID)}
+	out.Other = link{l.Say("ticks.forget"), linkTo("/update/forget", "sheet", t.ID)}
+	return out
+}
+
+// forgetBrought deletes the desk's copy of a table, with her ticks.
+func forgetBrought(v *visit) error {
+	d, id := v.desk, v.R.FormValue("sheet")
+	if slices.ContainsFunc(d.broughtTables(), func(t broughtTable) bool { return t.ID == id }) {
+		d.warnOfKept(d.brought().removeTable(id))
+	}
+	if d.sheet != nil && d.sheet.state.ID == id {
+		d.sheet = nil
+	}
+	return v.GoTo(v.Link("/"))
 }

@@ -69,7 +69,7 @@ func (t ticks) ticksAll() bool { return t.form.Has(tickAllField) && !t.isStale }
 
 // keepTicks saves the request's form for the next time that its page is opened.
 func keepTicks(v *visit, owner string) {
-	if s := v.desk.sheet; s != nil && s.state.ID == owner && s.hasErasedWords { // A key may spell them.
+	if s := v.desk.sheet; s != nil && s.state.ID == owner && (s.hasErasedWords || s.isFinished) { // A key spells its row's name.
 		return
 	}
 

@@ -148,6 +148,7 @@ func compare(columns *columnsPage) (*updating, error) {
 	run := u.result.drafts.Run
 	isTownsMatter := u.plan.Known > 0 || run.IsAllPrivate()
 	u.page.HasDecision = (u.plan.ChangesNothing() || !u.page.CanSign) && isTownsMatter && u.mayDecide() && run.Decides()
+	s.isFinished = u.page.Same && !u.page.HasDecision
 	if (u.page.CanSign || u.page.HasDecision) && u.Offline() == nil {
 		u.page.Signing = u.signing(seal)
 	}
@@ -273,7 +274,7 @@ func (u *updating) chosen() update.Choices {
 		c = update.Choices{Keep: u.plan.KeepAll().Keep, IsReviewed: true, Shown: c.Shown, Confirm: c.Confirm}
 		c.Confirm = slices.DeleteFunc(c.Confirm, func(key string) bool { return c.Keep[key] })
 	case form.Has(holdField):
-		c.Confirm = nil
+		c = update.Choices{Keep: c.Keep, IsReviewed: true, Shown: c.Shown}
 	}
 	return c
 }
@@ -381,15 +382,17 @@ func (u *updating) sign(f *file, out *tables.Drafts) (isSigned bool, err error) 
 	if err := f.saveWith(attachments, u.result.account); err != nil {
 		return false, err
 	}
-	defer func(name string) {
-		if isSigned {
-			return
+	written := []string{d.folder().File(f.name), f.name + workspace.ExtAccount}
+	for _, attached := range attachments {
+		written = append(written, attached.Name)
+	}
+	defer func() {
+		for _, name := range written {
+			if !isSigned {
+				err = errors.Join(err, d.folder().Remove(name))
+			}
 		}
-		err = errors.Join(err, d.folder().Remove(d.folder().File(name)), d.writeAccounts(name, nil))
-		for _, attached := range attachments {
-			err = errors.Join(err, d.folder().Remove(attached.Name))
-		}
-	}(f.name)
+	}()
 
 	saved, err := u.openRow(f.name, "", whileWriting, true)
 	if err != nil {
@@ -407,7 +410,9 @@ func (u *updating) sign(f *file, out *tables.Drafts) (isSigned bool, err error) 
 	if err := out.Commit(); err != nil {
 		return false, err
 	}
-	if slices.ContainsFunc(f.Batch.Drafts, namesRun) { // It may have to be sent again, or come back from a colleague.
+	// A draft with new rows needs its run if it is sent again, or comes back from a colleague.
+	if runFile := workspace.RunFile(out.Run.ID); slices.ContainsFunc(f.Batch.Drafts, namesRun) && !d.folder().Exists(runFile) {
+		written = append(written, runFile)
 		if err := d.folder().WriteRun(out.Run); err != nil {
 			return false, err
 		}
@@ -445,15 +450,6 @@ func (u *updating) finish(name string, out *tables.Drafts, c update.Choices) err
 		return fmt.Errorf("the changes are signed, but the folder could not note that: %w", err)
 	}
 	return u.GoTo(u.Link("/drafts/" + name + "/check"))
-}
-
-// broughtTask leads to a table that she has brought, and of which something is left to do.
-func broughtTask(l *words.Language, t broughtTable, address string) task {
-	out := task{When: words.Plain(l.Day(t.BroughtAt)), Title: words.Own(t.Name, ""), About: l.Say("ticks.unsigned"), Action: link{l.Say("desk.action.continue"), address}}
-	if t.SignedAs != "" {
-		out.Title, out.About = l.Say("ticks.waiting", "count", l.Number(t.Waiting)), words.Own(t.Name, "")
-	}
-	return out
 }
 
 // changesOf returns some drafts of an update as the file of a draft, which is not saved. It returns nil if there are none.

@@ -345,6 +345,14 @@ func (p *checkPage) Failing() []task {
 // IsLong reports whether the page begins with a summary, and folds its records away.
 func (p *checkPage) IsLong() bool { return p.IsTable() && len(p.rows) > fewRows }
 
+// FoldsContents reports whether the list of all records is long, or has only what the review shows too.
+func (p *checkPage) FoldsContents() bool {
+	isTyped := func(d *draft.Draft) bool { return !namesRun(d) }
+	saysMore := func(c content) bool { return c.More != nil }
+	isReviewed := p.Review != nil && !slices.ContainsFunc(p.Batch.Drafts, isTyped)
+	return p.Sampled || isReviewed && !slices.ContainsFunc(p.Contents, saysMore)
+}
+
 func (p *checkPage) title() words.Phrase {
 	weakened := len(slices.DeleteFunc(slices.Clone(p.Effects), func(e effect) bool { return e.Effect != changes.Weakens }))
 	switch {

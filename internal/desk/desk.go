@@ -56,11 +56,11 @@ type Options struct {
 
 // Desk is the desk of one officer.
 type Desk struct {
-	opts   Options
-	base   string // "/TOKEN", or "/CITY" behind a gate
-	origin string
+	opts      Options
+	base      string // "/TOKEN", or "/CITY" behind a gate
+	origin    string
 	startedAt time.Time
-	mux    *http.ServeMux
+	mux       *http.ServeMux
 	// judge is Access.Judge, except where a test has an alliance in memory.
 	judge func(ctx context.Context, city string, f func(*finding.Register) error) error
 

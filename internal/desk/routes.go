@@ -67,7 +67,7 @@ func routes() map[string]route {
 		"/columns":                          {everyone, (*visit).columns},
 		"/complete":                         {everyone, (*visit).complete},
 		"/update":                           {everyone, (*visit).update},
-		"POST /update/forget": {everyone, forgetBrought},
+		"POST /update/forget":               {everyone, forgetBrought},
 		"POST /ticks":                       {everyone, takeTicks},
 		"GET /columns/places":               {everyone, (*visit).sheetPlaces},
 		"GET /columns/rows":                 {everyone, showAllRows},

@@ -24,8 +24,8 @@ type sheet struct {
 	replace bool    // the places replace those of the target
 	plot    *plot   // the places that its page last showed, or nil
 
-	isFormatGiven  bool // a program has brought it
-	wasUnlocked    bool // the folder's copies of the cards were refreshed for it
+	isFormatGiven bool // a program has brought it
+	wasUnlocked   bool // the folder's copies of the cards were refreshed for it
 	// No copy is kept of a sheet with erased words, or of one that changes nothing.
 	hasErasedWords, isFinished bool
 

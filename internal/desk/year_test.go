@@ -31,6 +31,7 @@ func TestOfficerKeepsHerSpreadsheetInABrowser(t *testing.T) {
 		"pictures": os.Getenv("CITYPROOF_PICTURES"), // a folder for screenshots of each page
 		"desk":     openDesk(t, t.TempDir(), "--last"), "folder": filepath.Join(t.TempDir(), "desk"), "passphrase": passphrase,
 		"node": o.URL, "fingerprint": o.fingerprint(), "operator": mailbox.URL,
-		"most": map[string]any{"start": most(6, 400), "first": most(3, 800), "complete": most(9, 1550), "again": most(3, 200), "filing": most(2, 450)},
+		"mostReviewed": map[string]int{"first": 200, "complete": 600, "again": 60},
+		"most":         map[string]any{"start": most(6, 400), "first": most(3, 800), "complete": most(9, 1550), "again": most(3, 200), "filing": most(2, 450)},
 	})
 }

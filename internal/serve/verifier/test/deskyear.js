@@ -39,15 +39,15 @@ const answers = [
 
 const plain = (text) => text.replace(/\s+/g, " ");
 
-/** shownWords runs in a page. It counts a closed menu by the option that it shows. */
-function shownWords() {
+/** shownWords runs in a page. It counts a closed menu by the option that it shows. The rows of a review are her own, and count apart. */
+function shownWords(ofReview) {
   const count = (text) => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
   const walker = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
   let words = 0;
   while (walker.nextNode()) {
     const e = walker.currentNode.parentElement;
     const isShown = e.matches("option") ? e.selected && e.closest("select").checkVisibility() : e.checkVisibility() && !e.closest(".hidden");
-    if (isShown) words += count(walker.currentNode.data);
+    if (isShown && Boolean(e.closest(".review")) === ofReview) words += count(walker.currentNode.data);
   }
   return words;
 }
@@ -66,13 +66,14 @@ function reader(page) {
     }
     faults.push(...(await violations(page)).map((f) => `${title}: ${f}`));
     parts[part].pages++;
-    parts[part].words += await page.evaluate(shownWords);
+    parts[part].words += await page.evaluate(shownWords, false);
+    parts[part].reviewed += await page.evaluate(shownWords, true);
   }
   return {
     parts, faults, read,
     begin(name) {
       part = name;
-      parts[part] = { pages: 0, words: 0 };
+      parts[part] = { pages: 0, words: 0, reviewed: 0 };
     },
     async press(name, then) {
       await read();
@@ -157,7 +158,8 @@ test("an officer keeps her spreadsheet, signs its difference, and files her reco
   t.diagnostic(JSON.stringify(she.parts));
   assert.deepEqual(she.faults, []);
   for (const [name, most] of Object.entries(input.most)) {
-    const { pages, words } = she.parts[name];
+    const { pages, words, reviewed } = she.parts[name];
     assert.ok(pages <= most.pages && words <= most.words, `${name}: ${words} words on ${pages} pages`);
+    assert.ok(reviewed <= (input.mostReviewed[name] ?? 0), `${name}: ${reviewed} words in the rows of reviews`);
   }
 });

@@ -183,7 +183,7 @@ test("a spreadsheet is completed in a table", async (t) => {
   }
   await o.press("Show what my changes do", /Rows used\s+4/);
   for (const question of await page.locator("fieldset.needed:has([name^='rows.'])").all()) {
-    await question.getByText(/Facial recognition/.test(await question.locator("legend").innerText()) ? /^No, or/ : /^Yes/).click();
+    await question.getByText(/Facial recognition/.test(await question.locator("legend").innerText()) ? /^No, or/ : /^Yes/).first().click();
   }
   await o.press("Continue", /You can sign this now/);
   await o.press("First answer what the file does not say", /0 of 4 drafts are complete/);

@@ -71,7 +71,7 @@ test("an officer publishes her table", async (t) => {
   await press(page, "No time?", /Parking permit check/);
 
   await page.getByLabel("Passphrase").fill(input.passphrase);
-  await picture(page, "sign", { first: page.getByRole("heading", { name: "What became of the file" }), last: page.locator("#sign") });
+  await picture(page, "sign", { first: page.getByRole("heading", { name: "The rows that you sign" }), last: page.locator("#sign") });
   await press(page, "Sign and publish", /It is public/);
 
   await press(page, "See the public page", /./);

@@ -80,7 +80,7 @@ func (f broughtFolder) write(name string, content []byte) error {
 	if f == "" {
 		return fs.ErrNotExist
 	}
-	if err := os.MkdirAll(string(f), 0o700); err != nil {
+	if err := os.MkdirAll(string(f), 0o700); err != nil { //nolint:gosec // Its path is made of her cache and a hash.
 		return err
 	}
 	return durable.WriteFile(f.path(name), content, 0o600)
@@ -96,7 +96,7 @@ func (f broughtFolder) read(name string) ([]byte, error) {
 func (f broughtFolder) remove(names ...string) (err error) {
 	for _, name := range names {
 		if f != "" {
-			err = errors.Join(err, os.RemoveAll(f.path(name)))
+			err = errors.Join(err, os.RemoveAll(f.path(name))) //nolint:gosec // Each name is a hash, or one that the folder has.
 		}
 	}
 	return err
@@ -134,7 +134,8 @@ func (f broughtFolder) tables() (all []broughtTable) {
 		if !isState {
 			continue
 		}
-		if _, err := os.Stat(f.path(id + extTable)); err != nil { // It was too old.
+		// The upload is older than its state, so removeOld may have taken only that.
+		if _, err := os.Stat(f.path(id + extTable)); err != nil { //nolint:gosec // The folder has listed this id.
 			continue
 		}
 
@@ -192,7 +193,7 @@ func (f broughtFolder) followErasures(count int) (isEmptied bool, err error) {
 	}
 
 	if unread == nil {
-		if err := os.RemoveAll(string(f)); err != nil {
+		if err := os.RemoveAll(string(f)); err != nil { //nolint:gosec // Its path is made of her cache and a hash.
 			return true, err
 		}
 	}

@@ -277,10 +277,3 @@ func (p *columnsPage) GivesNothing() bool {
 func (p *columnsPage) MayRepeat() bool {
 	return p.Offline() != nil && p.sheet.target == nil && !p.isUncompared
 }
-
-func or(first, second words.Phrase) words.Phrase {
-	if first.String() != "" {
-		return first
-	}
-	return second
-}

@@ -37,8 +37,8 @@ func (o *workplace) publishTools(rows string) *workplace {
 func (o *workplace) has(texts ...string) {
 	o.t.Helper()
 	public, _ := o.publicText()
-	for _, text := range texts {
-		if text, isLacking := strings.CutPrefix(text, "-"); strings.Contains(public, text) == isLacking {
+	for _, want := range texts {
+		if text, isLacking := strings.CutPrefix(want, "-"); strings.Contains(public, text) == isLacking {
 			o.t.Errorf("the log has %q: %t, want %t", text, isLacking, !isLacking)
 		}
 	}

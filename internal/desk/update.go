@@ -263,9 +263,6 @@ func (u *updating) addSummaries() {
 // asReason returns a typed text as a record can hold it.
 func asReason(typed string) string { return norm.NFC.String(strings.Join(strings.Fields(typed), " ")) }
 
-// typedReason returns the form's reason.
-func (v *visit) typedReason() string { return asReason(v.R.PostFormValue("reason")) }
-
 // chosen returns what the form says, with its button.
 func (u *updating) chosen() update.Choices {
 	c := u.page.choices(u.plan)

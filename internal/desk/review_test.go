@@ -37,8 +37,8 @@ func (o *workplace) publishTools(rows string) *workplace {
 func (o *workplace) has(texts ...string) {
 	o.t.Helper()
 	public, _ := o.publicText()
-	for _, text := range texts {
-		if text, isLacking := strings.CutPrefix(text, "-"); strings.Contains(public, text) == isLacking {
+	for _, want := range texts {
+		if text, isLacking := strings.CutPrefix(want, "-"); strings.Contains(public, text) == isLacking {
 			o.t.Errorf("the log has %q: %t, want %t", text, isLacking, !isLacking)
 		}
 	}
@@ -199,6 +199,21 @@ func TestHerFileAndHerTicksOutlastTheDeskAndTheNode(t *testing.T) {
 	}
 }
 
+func TestMyDeskListsOnlyFilesWithSomethingToSign(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	settings := t.TempDir()
+	o := startDesk(t, false).publishRegister(ownRegister).sitAt(settings)
+	o.upload("register.csv", ownRegister).shows(say("update.same"))
+	o.tab().lacks(say("ticks.brought"))
+
+	o.upload("register.csv", edited(ownRegister, "the pond", "the lake"))
+	o.tab().press(say("ticks.forget")).lacks(say("ticks.brought"))
+	if found := filesWith(t, settings, "the lake"); found != nil {
+		t.Errorf("the desk has kept %v", found)
+	}
+}
+
 func TestAKeptAnswerDoesNotUndoAColleaguesDecision(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
@@ -266,7 +281,7 @@ func TestAReviewOfMoreThan20000RowsIsRefused(t *testing.T) {
 
 	b := o.visit("columns").choose(say("rows.public"), say("rows.public.file")).makeDrafts()
 	b.shows(say("ticks.counted")).lacks("Street 20009").because("All of them.").sign()
-	o.has("Street 20009")
+	o.ask("show", "dep/1", "--json").exit(t, 0, `"units": 40020`)
 }
 
 // The script prints how long the page takes to load, to scroll and to sign.
@@ -283,4 +298,10 @@ func TestALongReviewInABrowser(t *testing.T) {
 		"desk": startDesk(t, true).home, "passphrase": passphrase, "rows": rows,
 		"first": shelved(1, rows, long+"Sorts post", notes), "next": shelved(1, rows, long+"Sorts mail", notes),
 	})
+}
+
+func TestTicksInABrowser(t *testing.T) {
+	t.Parallel()
+	run := testenv.Browser(t)
+	run(t, "deskticks.js", map[string]string{"pictures": os.Getenv("CITYPROOF_PICTURES"), "desk": startDesk(t, true).home, "passphrase": passphrase})
 }

@@ -281,7 +281,7 @@ func TestAReviewOfMoreThan20000RowsIsRefused(t *testing.T) {
 
 	b := o.visit("columns").choose(say("rows.public"), say("rows.public.file")).makeDrafts()
 	b.shows(say("ticks.counted")).lacks("Street 20009").because("All of them.").sign()
-	o.ask("show", "dep/1", "--json").exit(t, 0, `"units": 40020`)
+	o.has("Street 20009")
 }
 
 // The script prints how long the page takes to load, to scroll and to sign.

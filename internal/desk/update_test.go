@@ -265,6 +265,20 @@ func TestDeskSignsTheDifferencesOfAListOfPlaces(t *testing.T) {
 	}
 }
 
+func TestAListKeepsItsPlacesWhenItOutgrowsItsRecordAndShrinksAgain(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	o := startDesk(t, false)
+	o.upload("list.csv", cameraRows(places.MaxInBody-2)).makeDrafts().press("No time?").sign()
+
+	o.upload("list.csv", cameraRows(places.MaxInBody+2)).press("Tick all").because("More.").sign()
+	o.has("Street 7", fmt.Sprint("Street ", places.MaxInBody+1))
+
+	o.upload("list.csv", cameraRows(places.MaxInBody-1)).tick("Withdraw all of them").because("Fewer.").sign()
+	o.has("Street 7", fmt.Sprint("Street ", places.MaxInBody-2))
+	o.upload("list.csv", cameraRows(places.MaxInBody-1)).shows(say("update.same"))
+}
+
 func commas(n int) string {
 	if n < 1000 {
 		return fmt.Sprint(n)

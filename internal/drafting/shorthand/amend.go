@@ -48,7 +48,7 @@ func Amend(d *draft.Draft, current *declarationv1.Body, ws Workspace, files File
 	}
 	body := next.Body.ProtoReflect()
 	m := body.Get(body.Descriptor().Fields().ByName(protoreflect.Name(kind))).Message()
-	for _, c := range d.Set {
+	for _, c := range oldPlacesFirst(d.Set) {
 		root.applyWithLists(c, func() { root.apply(kind, m, c) })
 	}
 	r.disownLookalikes()

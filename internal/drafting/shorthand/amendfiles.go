@@ -17,6 +17,19 @@ func ownLists(body *declarationv1.Body) []declaration.SiteList {
 	return slices.DeleteFunc(lists, func(l declaration.SiteList) bool { return l.Form == declaration.RawList })
 }
 
+// oldPlacesFirst returns some changes in the order that moves a list between the record and its attachments. The removal
+// of the old form comes first: afterwards it would drop the new list too, or find nothing left to remove.
+func oldPlacesFirst(all []draft.Change) []draft.Change {
+	for _, paths := range [][2]string{{"sites", "attachments"}, {"attachments", "sites"}} {
+		at := slices.IndexFunc(all, func(c draft.Change) bool { return c.Path == paths[0] && c.Action == draft.Remove && c.Value == nil })
+		setsOther := slices.ContainsFunc(all, func(c draft.Change) bool { return c.Path == paths[1] && c.Action != draft.Remove })
+		if at >= 0 && setsOther {
+			return slices.Concat(all[at:at+1], all[:at], all[at+1:])
+		}
+	}
+	return all
+}
+
 // applyWithLists makes one change with apply. To an officer, sites are sites wherever they are kept:
 // replacing them drops their attachments, adding to them keeps those, and so does replacing the
 // record's other attachments.

@@ -82,6 +82,8 @@ func (m *Mapping) IsDecided() bool {
 	return isAnswered || m.AsksPublic
 }
 
+// LimitsRows reports whether somebody has decided that not every row is public by itself.
+func (m *Mapping) LimitsRows() bool { return m.AsksPublic || m.Restricts(Public) }
 
 // AnsweringColumn returns the column whose certain meaning answers a question, or nil.
 func (m *Mapping) AnsweringColumn(q RowQuestion) *Column {

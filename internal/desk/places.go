@@ -52,9 +52,8 @@ func (f *file) askPlaces(s *sheet) error {
 	if s.target.attached {
 		s.target.places = max(s.target.places, 1) // An old list does not say how many it has.
 	}
-	sites, _ := places.All(body, f.attachmentsOf(f.Batch.System())) // Without them, the guess stays as it is.
-	s.SuggestAsPublished(sites)
 	if f.desk.folder().Exists(f.name + workspace.ExtAccount) {
+		sites, _ := places.All(body, f.attachmentsOf(f.Batch.System())) // Signing reports a list that can't be read.
 		s.target.afterUpload = map[string]bool{}
 		for _, site := range sites {
 			s.target.afterUpload[whereIs(site)] = true

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/drafting/mapping"
 )
 
 // This file finds the rows that are new or changed, with the marks by which they are known.
@@ -21,8 +20,6 @@ type arrival struct {
 	isTwin bool
 	// losesEdits says that a place would begin a new list as its row has it, without what somebody has taken out of its record.
 	losesEdits bool
-	// saysYes says that a rule lets it out.
-	saysYes bool
 	// isListed says that the stop list holds it back. heldBy is the declined.By of what else does.
 	isListed bool
 	heldBy   string
@@ -30,7 +27,6 @@ type arrival struct {
 
 // findArrivals returns the rows that are new or changed, and the lists that are.
 func (c *comparison) findArrivals() (all []*arrival) {
-	hasRule := c.in.Mapping.Restricts(mapping.Public)
 	isChanged := map[string]bool{}
 	for _, row := range slices.Concat(c.Rows, c.Lists) {
 		isChanged[row.Key] = row.State == Changed
@@ -47,12 +43,11 @@ func (c *comparison) findArrivals() (all []*arrival) {
 			continue
 		}
 		if !c.isPlaces {
-			a.saysYes = p.system.Publish == mapping.Keep
 			a.marks = p.newMarks()
 		}
 		all = append(all, a)
 	}
-	return append(all, c.arrivingPlaces(hasRule || c.in.Mapping.Has(mapping.Publish))...)
+	return append(all, c.arrivingPlaces()...)
 }
 
 // newMarks returns the marks of a system's row that its record does not bear.
@@ -69,7 +64,7 @@ func (p *pair) newMarks() marks {
 	return m
 }
 
-func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
+func (c *comparison) arrivingPlaces() (all []*arrival) {
 	moves := map[string][]*move{} // A row may have several points.
 	for _, m := range c.moves {
 		if m.new != nil && !m.isMade {
@@ -83,7 +78,7 @@ func (c *comparison) arrivingPlaces(saysYes bool) (all []*arrival) {
 			continue
 		}
 		isDone[row.Key] = true
-		a := &arrival{row: row, saysYes: saysYes}
+		a := &arrival{row: row}
 		for _, m := range moves[row.Key] {
 			if m.old == nil || isReused(m.old.site, m.new.site) {
 				a.spots = append(a.spots, m.new)

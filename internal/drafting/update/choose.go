@@ -21,7 +21,6 @@ type Cells struct {
 	ids    map[string]bool
 	about  map[string]bool // the summaries and purposes, as nameKey
 	points map[[2]int32]bool
-	texts  map[string]bool // the descriptions, as textMark
 }
 
 // CellsOf reads the columns that any of some mappings takes for names, ids and descriptions, and the points of the first.
@@ -32,7 +31,6 @@ func CellsOf(t *table.Table, mappings ...*mapping.Mapping) Cells {
 	if len(cells.ids) > 0 {
 		cells.about = cellsFor(t, mappings, nameKey, mapping.Summary, mapping.Purpose)
 	}
-	cells.texts = descriptionsOf(t)
 
 	locator, err := mappings[0].Locator(t)
 	if err != nil || locator == nil {
@@ -87,28 +85,6 @@ func (cells Cells) hasRenamed(b *declarationv1.Body) bool {
 		return false
 	}
 	return source != importer.Table || slices.ContainsFunc(textsIn(b.ProtoReflect()), func(text string) bool { return cells.about[nameKey(text)] })
-}
-
-// descriptionsOf returns the long cells of a table's first rows. They know it again although all its names and headers are new.
-func descriptionsOf(t *table.Table) map[string]bool {
-	const mostRows, shortest = 50, 30
-	texts := map[string]bool{}
-	for _, row := range t.Rows[:min(len(t.Rows), mostRows)] {
-		for _, text := range row.All() {
-			if len(text) >= shortest {
-				texts[nameKey(text)] = true
-			}
-		}
-	}
-	return texts
-}
-
-// HasTextOf reports whether a file has the description of one of a card's systems.
-func (t *Town) HasTextOf(card *Card, cells Cells) bool {
-	return slices.ContainsFunc(card.Rows, func(e *entry) bool {
-		r := t.c.bySubject[e.Subject]
-		return e.isLinked && e.Said.Group == "" && r.Body != nil && cells.texts[textMark(r.Body)]
-	})
 }
 
 // Withholds reports whether one of a card's lists withholds its places. No row can then show that a file is its table.

@@ -165,26 +165,16 @@ func ruleOf(m *mapping.Mapping) string {
 	return ""
 }
 
-// isFreed reports whether the rule that kept a row of this table private now lets it out. Once the table has a
-// card, somebody must have changed that rule: a changed cell may only be that of an older file.
-func (c *comparison) isFreed(n *no, a *arrival) bool {
+// isFreed reports whether a no has ended without the row's own yes. Only before a table's first signature may she
+// correct her rule, or clear a filter. A CSV file shows all rows by itself.
+func (c *comparison) isFreed(n *no) bool {
 	switch {
-	case n.By == "" || !n.isOfCard && !n.isLocal:
+	case n.By == "" || !n.isOfCard && !n.isLocal || c.card.HasRecords():
 		return false
-	case n.By == byHiding: // Before a table's first signature she may clear a filter. A CSV file shows all rows by itself.
-		return n.isLocal && !c.card.HasRecords() && c.in.Table.CanHide()
+	case n.By == byHiding:
+		return n.isLocal && c.in.Table.CanHide()
 	}
-	wasPlainNo := n.By == ruleMark("")
-	return wasPlainNo || n.By == ruleOf(c.in.Mapping) && a.saysYes && c.isRuleNew()
-}
-
-func (c *comparison) isRuleNew() bool {
-	if c.log.Card == nil || c.card.IsBegun() {
-		return true
-	}
-	return slices.ContainsFunc(c.in.Mapping.Sealed().Disagreements(c.card.Sealed()), func(d mapping.Disagreement) bool {
-		return !d.IsColumn && d.About == string(mapping.Public) || d.IsColumn && ruleMark(d.About) == ruleOf(c.in.Mapping)
-	})
+	return n.By == ruleMark("") || n.By == ruleOf(c.in.Mapping)
 }
 
 // takesDeclinedName reports whether a row would give a place the name of a declined one with the same id or point.
@@ -259,24 +249,6 @@ func marksByLine(in *importer.Input, opt importer.Options, but map[importer.Line
 	return all
 }
 
-// DeclinedLines returns the lines of the rows that may be declined ones, whatever the answers say of them.
-func DeclinedLines(in *importer.Input, opt importer.Options, log Log, memory []byte) map[importer.Line]bool {
-	c := newComparison(log)
-	if m, err := parseMemory(memory); err == nil { // Compare reports it.
-		c.memory = m
-	}
-	c.indexNoes()
-	if len(c.noes) == 0 {
-		return nil
-	}
-
-	lines := map[importer.Line]bool{}
-	for at, m := range marksByLine(in, opt, nil) {
-		lines[at] = c.noes.find(m) != nil
-	}
-	return lines
-}
-
 // ruledRows returns the rows that stay private without anybody being asked.
 func (c *comparison) ruledRows() (rows []declined) {
 	rule, now := ruleOf(c.in.Mapping), c.opt.Now
@@ -333,7 +305,7 @@ func (c *comparison) declinedAfter(held, isShown map[string]bool) (ofCard, ofFol
 	isFreed := map[*declined]bool{}
 	for _, a := range c.arrivals {
 		for _, n := range c.noes.find(a.marks) {
-			isFreed[n.declined] = c.isFreed(n, a)
+			isFreed[n.declined] = c.isFreed(n)
 		}
 		switch {
 		case !held[a.row.Key]:

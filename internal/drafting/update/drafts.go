@@ -70,11 +70,10 @@ func (r *Result) KeepAll() Choices {
 
 // noteConfirmed tells the run which of its new rows were declined or in doubt, and go out all the same.
 func (c *comparison) noteConfirmed(out *Outcome, held map[string]bool) {
-	isConfirmed, listed := map[int]bool{}, newListedRows(c.log.Stops)
+	isConfirmed := map[int]bool{}
 	for _, a := range c.arrivals {
 		isPlain := a.row.Doubt == Marked || a.row.Doubt == ""
-		isFreed := c.noes.find(a.marks) != nil || a.saysYes && listed.hasRow(&arrival{pair: a.pair, spots: a.spots})
-		if !held[a.row.Key] && (!isPlain || isFreed) {
+		if !held[a.row.Key] && (!isPlain || c.noes.find(a.marks) != nil) {
 			isConfirmed[a.row.Index] = true
 		}
 	}

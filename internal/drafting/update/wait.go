@@ -124,7 +124,7 @@ func (t *tester) doubtOf(a *arrival) (Doubt, error) {
 func (t *tester) isKeptOut(a *arrival) bool {
 	isDeclined := a.isTwin || slices.ContainsFunc(a.spots, func(s *spot) bool { return s.isStruck && !a.row.IsList })
 	for _, n := range slices.Concat(t.noes.find(a.marks), t.renamedNoes(a)) {
-		if !t.isFreed(n, a) && (!isDeclined || n.By == "") {
+		if !t.isFreed(n) && (!isDeclined || n.By == "") {
 			isDeclined = true
 			a.heldBy = n.By
 			a.row.KeptOutOn, a.row.WasHidden = n.On, n.By == byHiding
@@ -197,11 +197,6 @@ func (c *comparison) held(choices Choices) map[string]bool {
 	return held
 }
 
-// HasFreshDoubts reports whether a row waits that was not declined. Without one, nobody need be asked.
-func (r *Result) HasFreshDoubts() bool {
-	return !r.c.isOnlyHeld && slices.ContainsFunc(r.Doubtful, func(row Row) bool { return row.Doubt != HeldBefore })
-}
-
 // isRowOf reports whether two bases are of one row, or of one list.
 func (s *said) isRowOf(other *said) bool {
 	if s.Group != "" || other.Group != "" {
@@ -232,7 +227,7 @@ func (c *comparison) dropOnlyHeld() error {
 
 // ChangesNothing reports whether the file is as it was, but for declined rows and for records that are kept without one.
 func (r *Result) ChangesNothing() bool {
-	if r.HasFreshDoubts() {
+	if !r.c.isOnlyHeld && slices.ContainsFunc(r.Doubtful, func(row Row) bool { return row.Doubt != HeldBefore }) {
 		return false
 	}
 	held := r.c.held(Choices{})

@@ -121,9 +121,6 @@ func isLostTwin(t *table.Table, c mapping.Column) bool {
 // fit gives a mapping the table's columns. The new ones that are filled stay private until somebody decides.
 func (s *Sheet) fit(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
 	s.newColumns, s.lostColumns = nil, nil
-	if s.HasPerson {
-		s.followRenamedRules(t, m, isNew)
-	}
 	m.Columns = slices.DeleteFunc(m.Columns, func(c mapping.Column) bool {
 		if t.Column(c.Head) >= 0 || c.IsUsed() && !s.HasPerson { // Check stops a script.
 			return false
@@ -152,39 +149,6 @@ func (s *Sheet) fit(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
 		}
 	}
 	Give(m, s.Edits)
-}
-
-// followRenamedRules gives the meaning of a lost column that kept rows out to a new one with its values.
-func (s *Sheet) followRenamedRules(t *table.Table, m *mapping.Mapping, isNew map[string]bool) {
-	for i, lost := range m.Columns {
-		if lost.To != mapping.Publish && lost.To != mapping.Filter || t.Column(lost.Head) >= 0 {
-			continue
-		}
-
-		for col, c := range t.Columns {
-			if !isNew[table.Key(c.Head)] || m.ColumnLike(c.Head) != nil {
-				continue
-			}
-			if values := termsIn(t, col, lost, s.Options.Language); len(values) > 0 {
-				s.lostColumns = append(s.lostColumns, lost.Head)
-				m.Columns[i] = mapping.Column{Head: c.Head, To: lost.To, Values: values}
-				m.AsksPublic = true
-				isNew[table.Key(c.Head)] = false
-				break
-			}
-		}
-	}
-}
-
-// termsIn returns the terms that a mapping's column would read in another column's cells.
-func termsIn(t *table.Table, col int, by mapping.Column, language string) map[string]string {
-	terms := map[string]string{}
-	for _, row := range t.Rows {
-		if text := row.Cell(col); text != "" && by.Term(text, language) != "" {
-			terms[text] = by.Term(text, language)
-		}
-	}
-	return terms
 }
 
 // checkScript refuses what only a person, or a mapping with the card's version, can decide.

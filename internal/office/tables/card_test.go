@@ -385,27 +385,6 @@ func keysOf(rows []update.Row) (keys []string) {
 	return keys
 }
 
-func TestASavedGuessIsStillAGuess(t *testing.T) {
-	const other = "Name,Description,Supplier,Colour\nPothole finder,Finds damage.,Tarvex,Red\n"
-	for _, hasMappingFile := range []bool{false, true} {
-		c, hers := newCity(t), t.TempDir()
-		c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
-		imported := openSheet(t, hers, "", []byte(other), "public: yes")
-		imported.IsChosen = true
-		check(t, draftsOf(t, imported).Commit()) // Her folder has no copy of the card yet.
-
-		s := newSheet(hers, "list.csv", []byte(other))
-		var saved *mapping.Mapping
-		if hasMappingFile {
-			saved = imported.Mapping()
-		}
-		check(t, s.OpenWith(saved, false))
-		if c.update(s); !c.has("Pothole") || c.has("Tarvex") {
-			t.Errorf("with the mapping's file: %t, want the new row without its supplier:\n%s", hasMappingFile, c.signed.String())
-		}
-	}
-}
-
 // versionLine returns the line with which a mapping replaces the card of a file's table.
 func (c *city) versionLine(file string) string {
 	s := openSheet(c.t, c.t.TempDir(), "", []byte(file), "")

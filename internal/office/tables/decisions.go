@@ -6,7 +6,6 @@ import (
 
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
-	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
@@ -38,27 +37,12 @@ func (s *Sheet) AnswerRows(m *mapping.Mapping, q mapping.RowQuestion, a mapping.
 // IsDecided reports whether somebody has said which of the sheet's rows may be public.
 func (s *Sheet) IsDecided() bool { return s.In.Mapping.IsDecided() || s.In.IsNamedRegister() }
 
-// markDeclined keeps "Tick all" from the values that were answered with no, and from those of declined rows.
+// markDeclined keeps "Tick all" from the values that were answered with no.
 func (s *Sheet) markDeclined(q *Question, tally mapping.Tally) {
-	t, col := s.In.Table, s.In.Table.Column(tally.Head)
-	found := s.scan()
-	if found.declined == nil {
-		memory, _ := s.folder.TableMemory() // A plan reports a memory that can't be read.
-		found.declined = map[importer.Line]bool{}
-		maps.Copy(found.declined, update.DeclinedLines(s.In, s.Options, update.Log{Cards: s.cards, Card: s.card}, memory))
-	}
-
-	isDeclined := map[string]bool{}
-	for _, row := range t.Rows {
-		if found.declined[importer.Line{Sheet: row.Sheet, Number: row.Line}] {
-			isDeclined[mapping.ValueKey(row.Cell(col))] = true
-		}
-	}
-	rule := s.In.Mapping.RowAnswers[mapping.Public]
+	t, rule := s.In.Table, s.In.Mapping.RowAnswers[mapping.Public]
 	for i, counted := range tally.Values {
 		isYes, isAnswered := rule.Values[counted.Value]
-		isAnswered = isAnswered && t.Column(rule.Column) == col
-		q.Choices[i].IsPrivate = isAnswered && !isYes || !isAnswered && isDeclined[counted.Value]
+		q.Choices[i].IsPrivate = isAnswered && !isYes && t.Column(rule.Column) == t.Column(tally.Head)
 	}
 }
 

@@ -54,39 +54,8 @@ func (p *Plan) Drafts(c Choices) (*Drafts, error) {
 	if !p.IsCompared && s.given != nil {
 		out.Run.Base = s.given.Version
 	}
-	decisions := s.decisions(p.options.As)
-	refused, err := p.refusedColumns(c.Keep)
-	if err != nil {
-		return nil, err
-	}
-	decisions.Unseen = slices.Compact(slices.Sorted(slices.Values(append(refused, decisions.Unseen...))))
-	out.Conclude(p.table, s.givenName() != "", decisions)
+	out.Conclude(p.table, s.givenName() != "", s.decisions(p.options.As))
 	return d, nil
-}
-
-// refusedColumns returns the headers of the columns that an adoption would publish for the first time, if somebody
-// keeps records without their cells and takes no row with one. A named mapping may be a saved guess.
-func (p *Plan) refusedColumns(keep map[string]bool) ([]string, error) {
-	if !p.IsAdoption || p.sheet.HasCard() || !p.sheet.isGivenByName || len(keep) == 0 {
-		return nil, nil
-	}
-	unpublished, err := p.Unpublished()
-
-	t := p.sheet.In.Table
-	return slices.DeleteFunc(unpublished, func(header string) bool {
-		_, isEdited := p.sheet.Edits[header]
-		isRefused := false
-		for _, row := range slices.Concat(p.Rows, p.Lists) {
-			if row.State != update.Changed || row.Index == 0 || !row.IsList && t.Rows[row.Index-1].Cell(t.Column(header)) == "" {
-				continue
-			}
-			if !keep[row.Key] && !keep[row.Subject.String()] {
-				return true
-			}
-			isRefused = true
-		}
-		return isEdited || !isRefused
-	}), err
 }
 
 // Unanswered returns those of some questions about technologies that the mapping leaves open.

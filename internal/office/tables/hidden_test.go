@@ -10,7 +10,6 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/office/tables"
@@ -99,17 +98,6 @@ func TestAHiddenColumnStaysPrivateInACSVFile(t *testing.T) {
 	s.HasPerson = true
 	if c.update(s); len(s.Offers()) > 0 || c.has("SECRET") {
 		t.Errorf("the column is offered as %+v", s.Offers())
-	}
-}
-
-func TestARenamedPublishColumnKeepsItsRowsOut(t *testing.T) {
-	c := newCity(t)
-	c.update(openSheet(t, t.TempDir(), "", []byte("Name,Description,Publish\nBin forecast,Predicts.,yes\nHelp chat,Answers.,yes\nTips,Links.,no\n"), "public: yes"))
-
-	s := openSheet(t, t.TempDir(), "", []byte("Name,Description,Website ok\nBin forecast,Predicts SECRET raids.,no\nHelp chat,Answers all.,yes\nTips,Links.,no\n"), "")
-	s.HasPerson = true
-	if c.update(s); c.has("SECRET") || !c.has("Answers all") {
-		t.Errorf("want only the change of the public row:\n%s", c.signed.String())
 	}
 }
 
@@ -246,18 +234,6 @@ func TestAPrivateColumnStaysSoForAnotherKindOfRows(t *testing.T) {
 	check(t, s.Answer("rows", string(mapping.DataUses)))
 	if signed, _ := signedBy(t, s); s.In.Mapping.Rows != mapping.DataUses || strings.Contains(signed, "SECRET") {
 		t.Errorf("as %s, this is signed:\n%s", s.In.Mapping.Rows, signed)
-	}
-}
-
-func TestAGuessSaysNoMoreOfPlacesThanTheirRecord(t *testing.T) {
-	const file = "Location,Address,Latitude,Longitude\nMarket,1 Mill Lane,52.3731,4.8926\n"
-	for label, want := range map[string]mapping.Field{"Market": mapping.Unused, "Market, 1 Mill Lane": mapping.Address, "Quay": mapping.Unused} {
-		s := newSheet(t.TempDir(), "list.csv", []byte(file))
-		s.IsSites = true
-		check(t, s.Read(&mapping.Mapping{Rows: mapping.Places}))
-		if s.SuggestAsPublished([]*declarationv1.Site{{Label: new(label)}}); s.In.Mapping.Column("Address").To != want {
-			t.Errorf("beside the place %q, the address is %q, want %q", label, s.In.Mapping.Column("Address").To, want)
-		}
 	}
 }
 

@@ -90,7 +90,6 @@ func (s *Sheet) Recognise(city City) error {
 	s.cards = city.Cards
 	if city.History == nil || s.IsSites || s.IsTrial {
 		s.suggestPrivate()
-		s.suggestAsPublished()
 		return nil
 	}
 
@@ -238,7 +237,7 @@ func (s *Sheet) matches(town *update.Town) (all []match) {
 		if shared == 0 && hasColumns {
 			shared = min(1, town.SharedWith(c, cells.Elsewhere(in.Table)))
 		}
-		if shared > 0 || hasColumns && town.Withholds(c) || s.HasPerson && !hasColumns && town.HasTextOf(c, cells) {
+		if shared > 0 || hasColumns && town.Withholds(c) {
 			all = append(all, match{c, shared, hasColumns})
 		}
 	}

@@ -83,3 +83,18 @@ func TestANewRecordDoesNotUndoAnEditOfItsRow(t *testing.T) {
 		}
 	}
 }
+
+func TestANewRuleFreesNoRowOfAPublishedTable(t *testing.T) {
+	const file, columns = "Name,Marking\nBin forecast,Open\nSECRET tips,Closed\n", "\ncolumns: {Name: name, Marking: unused}"
+	c := newCity(t)
+	c.update(openSheet(t, t.TempDir(), "", []byte(file), "public: {column: Marking, yes: [Open], no: [Closed]}"+columns))
+
+	wider := c.versionLine(file) + "public: {column: Marking, yes: [Open, Closed]}" + columns
+	plan, _ := c.update(openSheet(t, t.TempDir(), "", []byte(file), wider))
+	if c.has("SECRET") {
+		t.Fatal("the row goes out without a yes of its own")
+	}
+	if c.update(openSheet(t, t.TempDir(), "", []byte(file), ""), keysOf(plan.Doubtful)...); !c.has("SECRET") {
+		t.Error("its own yes does not publish the row")
+	}
+}

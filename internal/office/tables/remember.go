@@ -39,8 +39,6 @@ type choices struct {
 	Mixed  bool         `json:"mixed,omitempty"` // see Sheet.IsMixed
 	// Unseen says that a command kept the mapping, and nobody has accepted its doubts.
 	Unseen bool `json:"unseen,omitempty"`
-	// Guessed has the keys of the headers of Sheet.guessedColumns.
-	Guessed []string `json:"guessed,omitempty"`
 }
 
 // parse returns the mapping, with its guesses marked as seen if a person has accepted them.
@@ -211,9 +209,6 @@ func (s *Sheet) saveChoices() error {
 
 	all := readMap[choices](s.folder, choicesFile)
 	c := choices{Mapping: string(m.Format(nil)), Only: s.Options.Only, Owners: s.Owners(), Mixed: s.IsMixed(), Unseen: !s.Options.IsAsked && len(m.Doubts) > 0}
-	for _, header := range s.guessedColumns() {
-		c.Guessed = append(c.Guessed, table.Key(header))
-	}
 	all[s.key(headsOf(s.In.Table))] = c
 	all[s.key(s.firstHeads)] = c
 	return s.writeChoices(all)

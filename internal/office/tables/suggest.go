@@ -2,11 +2,7 @@ package tables
 
 import (
 	"slices"
-	"strings"
 
-	"google.golang.org/protobuf/encoding/prototext"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
@@ -49,22 +45,10 @@ func (s *Sheet) listsColumns() bool {
 
 // guessedColumns returns the headers of the columns that only a guess publishes.
 func (s *Sheet) guessedColumns() []string {
-	isSaved := s.WasBrought || s.listsColumns() && s.isFileDecided()
-	switch {
-	case s.card != nil, isSaved && s.isGivenByName:
+	if s.card != nil || s.WasBrought || s.listsColumns() && s.isFileDecided() {
 		return nil
-	case !isSaved:
-		return s.unvouchedColumns()
 	}
-
-	var still []string // Saving a guess has not made it a choice.
-	before := readMap[choices](s.folder, choicesFile)[s.key(s.firstHeads)].Guessed
-	for _, header := range s.unvouchedColumns() {
-		if slices.Contains(before, table.Key(header)) {
-			still = append(still, header)
-		}
-	}
-	return still
+	return s.unvouchedColumns()
 }
 
 // unvouchedColumns returns the headers of the published columns whose meaning may come from a guess.
@@ -176,42 +160,6 @@ func (s *Sheet) suggestAsSameFormat() {
 	}
 
 	s.leaveOut(slices.Compact(slices.Sorted(slices.Values(private))))
-}
-
-// SuggestAsPublished lets the guess for a system's places say no more of them than its record does. No card
-// tells which columns a colleague has kept private. A file with only other places keeps its labels.
-// It also holds for each later reading of the file.
-func (s *Sheet) SuggestAsPublished(sites []*declarationv1.Site) {
-	var texts strings.Builder
-	for _, site := range sites {
-		texts.WriteString(table.Key(prototext.MarshalOptions{}.Format(site)))
-	}
-	s.publishedTexts = texts.String()
-	s.suggestAsPublished()
-}
-
-func (s *Sheet) suggestAsPublished() {
-	if !s.HasColumns() || s.publishedTexts == "" {
-		return
-	}
-
-	const sampled = 200
-	t := s.In.Table
-	isPublished := func(header string) bool {
-		col := t.Column(header)
-		return slices.ContainsFunc(t.Rows[:min(len(t.Rows), sampled)], func(row table.Row) bool {
-			return mapping.HasLetters(row.Cell(col)) && strings.Contains(s.publishedTexts, table.Key(row.Cell(col)))
-		})
-	}
-	ofWords := slices.DeleteFunc(s.guessedColumns(), func(header string) bool {
-		to := s.In.Mapping.Column(header).To
-		return to != mapping.Label && to != mapping.Address && to != mapping.LotAddress && to != mapping.SitePurpose && to != mapping.View
-	})
-	if !slices.ContainsFunc(ofWords, isPublished) && len(ofWords) > 0 {
-		label := max(0, slices.IndexFunc(ofWords, func(header string) bool { return s.In.Mapping.Column(header).To == mapping.Label }))
-		ofWords = slices.Delete(ofWords, label, label+1)
-	}
-	s.leaveOut(slices.DeleteFunc(ofWords, isPublished))
 }
 
 // leaveOut keeps some columns private until somebody decides about them.

@@ -13,27 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 )
 
-func TestAColumnThatAnAdoptionHasRefusedIsUndecided(t *testing.T) {
-	for _, confirmed := range [][]string{nil, {"dep/2"}} {
-		c := newCity(t)
-		c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), noVendor))
-		clear(c.cards) // An earlier release wrote none.
-
-		plan, err := c.plan(openSheet(t, t.TempDir(), "", []byte(suppliers), strings.Replace(noVendor, "unused", "vendor", 1)))
-		check(t, err)
-		choices := plan.KeepAll()
-		for _, key := range confirmed {
-			delete(choices.Keep, key)
-		}
-		choices.Confirm = confirmed
-		c.take(plan, choices)
-
-		if c.update(openSheet(t, t.TempDir(), "", []byte(suppliers+potholes), "")); !c.has("Pothole") || c.has("Tarvex") != (confirmed != nil) {
-			t.Errorf("with a yes to %v, this is public after the next job:\n%s", confirmed, c.signed.String())
-		}
-	}
-}
-
 func TestAPublicFileNeedsOneReviewAfterARestore(t *testing.T) {
 	c, columns := newCity(t), strings.Replace(noVendor, "yes", "file", 1)
 	c.update(openSheet(t, t.TempDir(), "", []byte(suppliers), columns))

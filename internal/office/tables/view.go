@@ -115,7 +115,6 @@ type scanned struct {
 	of         *table.Table
 	deciders   []mapping.Tally
 	isDelicate map[string]bool // by head
-	declined   map[importer.Line]bool
 }
 
 func (s *Sheet) scan() *scanned {

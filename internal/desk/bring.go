@@ -82,7 +82,7 @@ func (v *visit) take() error {
 // lead shows the first page of a table that needs her.
 func (v *visit) lead(s *sheet) error {
 	p := v.newColumnsPage(s)
-	isAsBefore := p.isUpdate() && s.IsFamiliar && !s.NeedsReview() && s.SayHidden(v.Language) == nil
+	isAsBefore := p.isUpdate() && s.IsFamiliar && !s.NeedsReview()
 	switch {
 	case p.needsPerson() && !s.isFormatGiven:
 		p.IsBrief = isAsBefore && p.Continues != nil

@@ -47,7 +47,7 @@ func TestARenamedRowKeepsItsNumberByEveryWay(t *testing.T) {
 			if records := strings.Join(o.records(), "\n"); strings.Contains(records, "Waste model") {
 				t.Fatalf("a change was signed before she saw it:\n%s", records)
 			}
-			b.counts("Changed2Unchanged1").shows("“Waste model” is “Bin forecast” (dep/2) under a new name").because("The review.").sign()
+			b.counts("Changed2Unchanged1").shows(say("renamed.unsigned"), "“Waste model” is “Bin forecast” (dep/2) under a new name").because("The review.").sign()
 		case "terminal":
 			var out bytes.Buffer
 			lines := []string{"1=dep/3", "1=dep/1 2 = dep/2"}

@@ -222,6 +222,7 @@ func (u *updating) seal() string {
 func (u *updating) show(status int) error {
 	p, s := u.page, u.sheet
 	p.File, p.Sheet, p.Account = s.Name, s.state.ID, u.Account
+	p.WasRenamed = !u.Posted() && u.R.FormValue("renamed") != ""
 	p.IsRestored, s.isRestored = s.isRestored, false
 	if u.isUncompared {
 		status = http.StatusServiceUnavailable

@@ -53,6 +53,7 @@ type updatePage struct {
 	Pending           string // the address of signed changes from this table that are not published, or ""
 	IsCompared        bool   // the city's records could be read
 	IsRestored        bool   // see sheet
+	WasRenamed        bool   // she has just said which records some rows continue
 	Same              bool   // the file changes nothing
 	IsCounted         bool   // see update.Review
 	IsAdoption        bool

@@ -85,5 +85,5 @@ func showRenamed(v *visit, s *sheet, before *updatePage) error {
 		}
 	}
 	keepTicks(v, s.state.ID)
-	return v.GoTo(v.Link("/update", "sheet", s.state.ID))
+	return v.GoTo(v.Link("/update", "sheet", s.state.ID, "renamed", "1"))
 }

@@ -42,6 +42,7 @@ func (v *visit) openSheet(u upload, format string, to *target) (*sheet, error) {
 	s.state = broughtTable{ID: rand.Text(), Name: u.name, BroughtAt: city.Now}
 	s.Options.IsAsked, s.IsChosen, s.HasPerson = true, true, true
 	s.Options.Declared = v.declared()
+	s.OmitsUnchanged = true // See interview.Batch.Signed.
 	if to != nil {
 		s.IsSites, m.Rows = true, mapping.Places
 	}

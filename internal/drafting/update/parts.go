@@ -110,7 +110,8 @@ func (c *comparison) merge(p *pair, sc *scope) {
 
 	// The rules refuse a data use that leaves its system incomplete, unless that is signed with it as an import.
 	bearsOnSystem := func(path string) bool { return slices.Contains(systemsDataPaths, path) }
-	isChanged = isChanged || p.kind() == declaration.Deployment && p.record.Statement.Provenance.Imported() && slices.ContainsFunc(p.changed, bearsOnSystem)
+	mayGoAlong := p.kind() == declaration.Deployment && p.record.Statement.Provenance.Imported() && !c.log.OmitsUnchanged
+	isChanged = isChanged || mayGoAlong && slices.ContainsFunc(p.changed, bearsOnSystem)
 	if isChanged {
 		p.drafts = slices.Insert(p.drafts, 0, c.revise(p.record, declaration.Amend, system))
 	}

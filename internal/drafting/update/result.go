@@ -39,6 +39,8 @@ type Log struct {
 	Adopts bool
 	// AllowsErased says that a row need not wait for its erased words.
 	AllowsErased bool
+	// OmitsUnchanged says that the drafts go into a file which can hold no amendment that changes nothing.
+	OmitsUnchanged bool
 	// Same has the subject of the record that a new row continues under another name, by the row's key.
 	Same map[string]string
 	// Stops has what was erased, and what release 0.8.0 left out. It may be nil.

@@ -162,6 +162,7 @@ func (p *Plan) read(city City, opt importer.Options) error {
 	}
 	log := city.log()
 	log.Private, log.Same, log.AllowsErased = private, s.same(), s.AllowsErased
+	log.OmitsUnchanged = s.OmitsUnchanged
 	if log.Stops == nil {
 		log.Stops = stopListOf(s, city)
 	}

@@ -30,6 +30,8 @@ type Sheet struct {
 	IsAnswered bool
 	// AllowsErased says that a row need not wait for its erased words.
 	AllowsErased bool
+	// OmitsUnchanged is that of update.Log.
+	OmitsUnchanged bool
 	// IsChosen says that a person has chosen its mapping, so that the folder remembers it.
 	IsChosen bool
 	// LacksWorkspace says that the folder is just where a command runs. An import leaves no memory there.

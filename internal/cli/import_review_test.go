@@ -1,15 +1,20 @@
 package cli_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
+	"testing/iotest"
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/cityproof/cityproof/internal/cli"
+	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 )
 
@@ -97,6 +102,14 @@ func TestAJobsLogHasNoCellOfAWorkingFile(t *testing.T) {
 	}
 }
 
+func TestAJobsLogQuotesNoCellWithTwoReadings(t *testing.T) {
+	f, columns := startFolders(t), mappingFlag(t, "public: ask\ncolumns: {Name: name, Start: start}\n")
+	r := f.job("Name,Start\nStakeout,03/04/2021\n", columns...)
+	if r.exit(t, 2, "two ways", "Start"); strings.Contains(r.out+r.err, "2021") {
+		t.Errorf("the log has the cell:\n%s%s", r.out, r.err)
+	}
+}
+
 func TestACodeSignsOnlyItsReviewAndNoMarkedRow(t *testing.T) {
 	f, columns := startFolders(t), mappingFlag(t, notedColumns)
 	job := func(table string, confirm ...string) ran {
@@ -169,4 +182,31 @@ func TestAReviewThatNobodyCanReadIsRefused(t *testing.T) {
 	}
 	f.job(file.String(), append(mappingFlag(t, "public: ask"), "--as", "poles")...).exit(t, 2, "20,000", "public: file")
 	f.wantRecords(0)
+}
+
+func TestARowWithoutATickStaysOutOfItsOwnDraftToo(t *testing.T) {
+	f := startFolders(t)
+	f.draft(notedTable("Tracker,It follows vans.,Ask first"), mappingFlag(t, notedColumns)...)
+	runProgram(t, func(ctx context.Context, a *app.App, args []string) int {
+		a.In, a.Terminal = iotest.OneByteReader(strings.NewReader("y\ny\n3-13\ny\n")), true
+		return cli.Main(ctx, a, args)
+	}, "publish", "drafts", "--key", f.key, "--node", f.url, "--trust", f.trust).exit(t, 0)
+	f.wantRecords(11)
+
+	first, _, _ := strings.Cut(string(read(t, "drafts/list.drafts.jsonl")), "\n")
+	rest := write(t, "drafts", "rest.jsonl", []byte(first+"\n"))
+	code := codeIn(f.sign("publish", rest))
+	wantLeftOut(t, f.sign("publish", rest, "--confirm", code), "Planner 0")
+	f.sign("publish", rest, "--confirm", code, "--confirm", "new/planner-0").exit(t, 0)
+}
+
+func TestATotalThatCountsAFileFollowsItsTicks(t *testing.T) {
+	f, lines := startFolders(t), []string{"Location,Latitude,Longitude,Note", "Refuge,52.3611,4.8811,Ask first"}
+	for i := range 11 {
+		lines = append(lines, fmt.Sprintf("Pole %d,52.4%02d,4.9,Checked", i, i))
+	}
+	write(t, ".", "places.csv", []byte(strings.Join(lines, "\n")))
+	record := regexp.MustCompile(`(?m)^units:.*\n`).ReplaceAllString(camerasWith("sites: places.csv"), "") + "\nunits: 12\n"
+	reviewed(t, f.sign, "publish", write(t, ".", "cameras.yaml", []byte(record))).exit(t, 2, "1 marked row")
+	f.ask("show", "dep/1", "--json").exit(t, 0, `"units": 11`)
 }

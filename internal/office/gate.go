@@ -158,6 +158,9 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err != nil {
 		return err
 	}
+	for _, p := range g.plan.Parts {
+		run.Unticked = append(run.Unticked, p.unticked...)
+	}
 	if err := g.object(some, old, run.Confirmed); err != nil || g.plan.Problems() != nil || some.part.signed != nil {
 		return err
 	}

@@ -58,6 +58,7 @@ type Part struct {
 	LeftOut []update.ReviewedRow
 
 	review   *update.Review
+	unticked []string         // see update.Run
 	batches  [][]*draft.Draft // Unsigned, as it will be sent
 	underway []changes.Entry  // what an earlier run has signed, and the log lacks
 	signed   *pending         // nil while nothing is signed

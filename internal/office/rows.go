@@ -124,7 +124,7 @@ func (o *Office) tickRows(p *Part, rest []*draft.Draft, log Published) ([]*draft
 	}
 
 	saved.Drafts = rest
-	if rest, err = saved.Without(isLeftOut); err != nil {
+	if rest, p.unticked, err = saved.Without(isLeftOut); err != nil {
 		return nil, AdviseReview(fmt.Errorf("%s: %w", p.File, err))
 	}
 	return rest, nil

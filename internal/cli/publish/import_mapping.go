@@ -2,6 +2,7 @@ package publish
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -86,6 +87,9 @@ func (im *importing) stop(a *app.App, cause error) error {
 	if hint := encodingHint(cause); hint != "" {
 		return im.stopForEncoding(a, cause, hint)
 	}
+	if isAmbiguous && im.isDiscreet() {
+		return im.stopDiscreetly()
+	}
 	missing, isMissing := errors.AsType[*importer.MissingColumnsError](cause)
 	if isMissing && im.HasCard() {
 		edit := "take them out, or give them their new headers,"
@@ -145,6 +149,22 @@ func (im *importing) stop(a *app.App, cause error) error {
 		return app.Usage(cause, "in "+file+", give a column the meaning site.label, or two site.latitude and site.longitude"+again)
 	}
 	return app.Usage(cause, addAs+"give a column the meaning name in "+file+again)
+}
+
+// isDiscreet reports whether a job updates from a file that is known to be a working file. Its log may be public.
+func (im *importing) isDiscreet() bool {
+	isJob := im.update.isOn && !im.HasPerson && !im.update.dryRun
+	return isJob && im.Table() != nil && im.IsDecided() && im.In.Margins().WhyWorking(false) != ""
+}
+
+// stopDiscreetly ends such a job at cells with two readings, and quotes none of them.
+func (im *importing) stopDiscreetly() error {
+	var about []string
+	for _, q := range im.Ambiguities() {
+		about = append(about, cmp.Or(q.Column, string(q.Setting)))
+	}
+	return app.Usage(fmt.Errorf("some cells can be read in two ways, under %q", about),
+		"nothing was published; --dry-run shows them. Run this in a terminal without --yes, or bring the file to the desk"+im.offerMapping("answer"))
 }
 
 // printStopped prints the JSON of an import that stops. file is its mapping, or "".

@@ -89,7 +89,7 @@ func printNumbered(a *app.App, title string, texts []string) {
 
 // showGuesses prints what is assumed and what is unsure, as far as nobody will be asked about it.
 func (im *importing) showGuesses(a *app.App) {
-	if im.asJSON {
+	if im.asJSON || im.isDiscreet() {
 		return
 	}
 	if !im.HasPerson && !im.update.isOn && im.Check() == nil {

@@ -274,7 +274,7 @@ func printRowChanges(a *app.App, r update.Row) {
 			say("", c.Column+": "+c.Value)
 			continue
 		}
-		say("", fmt.Sprintf("The column %s has changed to %s", quoted(c.Column, 100), quoted(c.Value, 200)))
+		say("", fmt.Sprintf("Its cell of %s is published as %s", quoted(c.Column, 100), quoted(c.Value, 200)))
 	}
 	if r.State == update.Changed {
 		for _, warning := range tables.SayDoubts(words.English(), r) {

@@ -36,7 +36,7 @@ type said struct {
 	// Places has the rows of a list. In a card it lacks those that Listed stands for.
 	Places []savedPlace  `json:"places,omitempty"`
 	Listed *listedPlaces `json:"listed,omitempty"`
-	// Details is emptyDetails or filledDetails for a list whose mapping has published a column as it is written.
+	// Details says what a list had of its places' details. See detailsSaid.
 	Details string `json:"details,omitempty"`
 	// HasWords says that the row was read by a release that keeps words.
 	HasWords bool `json:"has_words,omitempty"`
@@ -295,6 +295,9 @@ func withoutWithheld(base, published, record *declarationv1.Body) *declarationv1
 // isSameBut reports whether two bodies differ in nothing but some paths.
 func isSameBut(a, b *declarationv1.Body, paths []string) bool {
 	a, b = proto.CloneOf(a), proto.CloneOf(b)
+	for _, body := range []*declarationv1.Body{a, b} { // An update adds a cell last, whatever its column.
+		slices.SortStableFunc(body.GetWords(), func(x, y *declarationv1.Cell) int { return bytes.Compare(encoded(x), encoded(y)) })
+	}
 	for _, path := range paths {
 		clearPath(a.ProtoReflect(), path)
 		clearPath(b.ProtoReflect(), path)

@@ -188,7 +188,7 @@ func (c *comparison) takesDeclinedName(m *move) bool {
 	return slices.ContainsFunc(c.noes.find(others), func(n *no) bool { return slices.Contains(n.Marks, name) })
 }
 
-// byDraft is the declined.By of a row that is kept for filings, or was left out of signed drafts. Its own draft may still be signed.
+// byDraft is the declined.By of a row that is kept for filings, or was in none of the signed files. Its own draft may still be signed.
 func byDraft(origin assumption.Origin) string { return fingerprint("draft", origin.Run, origin.Row) }
 
 // WithDrafts returns a run's card, which may be nil, with the rows of some of its drafts declined. A table

@@ -18,24 +18,28 @@ import (
 
 // The values of said.Details.
 const (
+	noDetails     = "none" // no column is published as it is written, and all places agree in the others
 	emptyDetails  = "empty"
 	filledDetails = "filled"
 )
 
 func detailsSaid(system *importer.System, m *mapping.Mapping) string {
-	switch {
+	switch isEmpty := system.Details.Cells() == nil; {
+	case isEmpty && !m.Has(mapping.Text):
+		return noDetails
+	case isEmpty:
+		return emptyDetails
 	case !m.Has(mapping.Text):
 		return ""
-	case system.Details.Cells() == nil:
-		return emptyDetails
 	}
 	return filledDetails
 }
 
-// regainsDetails reports whether a record lacks details only because their cells were empty, or because they went with
+// regainsDetails reports whether a record lacks details only because their cells were empty or alike, or because they went with
 // a correction of its places.
 func (p *pair) regainsDetails() bool {
-	return p.base.Details == emptyDetails || p.base.Details == filledDetails && (p.isCorrected || len(p.spare) > 0)
+	return p.base.Details == emptyDetails || p.base.Details == noDetails && p.says != nil && p.says.Details == "" ||
+		p.base.Details == filledDetails && (p.isCorrected || len(p.spare) > 0)
 }
 
 // takeDetails takes the details out of a body, and returns a function that puts them back.

@@ -206,6 +206,9 @@ func (c *comparison) draftsFor(p *pair, choices Choices) (drafts []*draft.Draft,
 	next = p.next
 	for _, r := range p.gone {
 		if choices.Yes[r.Key()] {
+			if p.record.Statement.Provenance.Imported() && declaration.DataUses(p.record.Body) != nil && !c.log.OmitsUnchanged { // See systemsDataPaths.
+				drafts = c.amendment(p, drafts)
+			}
 			drafts = append(drafts, c.revise(r.Record, declaration.Withdraw, editable(r.Body)))
 			next = new(*next) // Its cell is news once it is filled again.
 			next.Bodies = slices.DeleteFunc(slices.Clone(next.Bodies), func(b stored) bool { return b.Body == r.base })

@@ -201,7 +201,7 @@ func (m *merger) value(path string, fd protoreflect.FieldDescriptor, s sides) {
 // outdates reports whether a code goes because its cell is no longer understood. The cell's words then stand
 // alone. If there are none, or the record needs a code, it notes why the code stays.
 func (m *merger) outdates(path string, isNeeded bool) bool {
-	hasWords := m.hasWordsOn(path)
+	hasWords := m.hasWordsOn(path) || m.isTouched && slices.Contains(m.inDetails, path)
 	switch {
 	case m.trust == completed || !hasWords && m.isList: // A list tells of each place.
 	case !hasWords:

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"math"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -213,24 +212,27 @@ func (e *InListError) Error() string {
 	return fmt.Sprintf("the place in line %d has no tick, and the draft of its whole list has one of its cells", e.Line)
 }
 
-// Without returns the drafts without the rows that have some keys. It takes such places out of their lists, or leaves
+// Without returns the drafts without the rows that have some keys, and Run.Unticked. It takes such places out of their lists, or leaves
 // them as they are published. Its errors include *InListError.
-func (s *Saved) Without(isLeftOut map[string]bool) ([]*draft.Draft, error) {
+func (s *Saved) Without(isLeftOut map[string]bool) (rest []*draft.Draft, unticked []string, _ error) {
 	isDropped := map[*draft.Draft]bool{}
 	for _, row := range s.rows() {
 		drops := isLeftOut[keyOfDraft(row.drafts[0])]
 		if row.isList && !drops {
 			left, err := s.dropPlaces(row, isLeftOut)
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 			drops = left == 0 && !row.isTyped
+		}
+		if origin, _ := assumption.OriginOf(row.drafts[0]); drops {
+			unticked = append(unticked, origin.Row)
 		}
 		for _, d := range row.drafts {
 			isDropped[d] = drops
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(s.Drafts), func(d *draft.Draft) bool { return isDropped[d] }), nil
+	return slices.DeleteFunc(slices.Clone(s.Drafts), func(d *draft.Draft) bool { return isDropped[d] }), unticked, nil
 }
 
 // dropPlaces returns how many sites the list has left, or -1 if it loses none.
@@ -245,12 +247,9 @@ func (s *Saved) dropPlaces(row *savedRow, isLeftOut map[string]bool) (int, error
 		return -1, nil
 	}
 	isName := map[string]bool{}
-	devices := int64(d.Body.GetDeployment().GetUnits())
+	devices := devicesAt(sites)
 	for _, site := range sites {
-		if isDropped(site) {
-			isName[importer.MarginOf(site)] = true
-			devices -= int64(unitsOf(site))
-		}
+		isName[importer.MarginOf(site)] = isDropped(site)
 	}
 	if at := slices.IndexFunc(row.margins, func(m draft.Margin) bool { return m.IsInList && isName[m.Of] }); at >= 0 {
 		return 0, &InListError{row.margins[at].Line}
@@ -267,8 +266,8 @@ func (s *Saved) dropPlaces(row *savedRow, isLeftOut map[string]bool) (int, error
 		}
 	}
 
-	if dep := d.Body.GetDeployment(); dep.Units != nil && !row.isTyped {
-		dep.Units = new(uint32(min(max(devices, 0), math.MaxInt32)))
+	if dep := d.Body.GetDeployment(); dep.Units != nil && (!row.isTyped || dep.GetUnits() == devices) { // Another typed total is her own.
+		dep.Units = new(max(dep.GetUnits()+devicesAt(sites), devices) - devices)
 	}
 	dropSites(d.Body)
 	stem := fmt.Sprintf("ticked-%.3x", places.Fingerprint(sites))

@@ -52,6 +52,8 @@ type Run struct {
 	noes string // see noesOf
 	// IsUnreviewed says that its drafts must not be signed as they are, because nobody has read their review.
 	IsUnreviewed bool `json:"-"`
+	// Unticked has the marks of the new rows that a review has shown, and that have got no tick.
+	Unticked []string `json:"-"`
 	// Margins has those of the new rows that are not signed yet, by their marks. The ID is not made of them.
 	Margins map[string][]draft.Margin `json:"-"`
 

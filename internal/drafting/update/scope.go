@@ -38,6 +38,8 @@ type scope struct {
 	held, restarted map[string]Why
 	// onlyAdds says that some rows of a list were not read or are kept, so nothing is gone.
 	onlyAdds bool
+	// inDetails has the paths whose cells a list publishes for each place.
+	inDetails []string
 	// isTouched says that a list has a new or a changed row.
 	isTouched bool
 	omitted   omissions
@@ -76,6 +78,11 @@ func (c *comparison) scopeOf(p *pair, of *candidate, r *Record) *scope {
 	for f := range s.Cells {
 		if !f.IsTranslation() {
 			state(f, pathOf(s, f))
+		}
+	}
+	for _, column := range c.used {
+		if slices.Contains(s.Details.Heads(), column.title) {
+			sc.inDetails = append(sc.inDetails, pathOf(s, column.to))
 		}
 	}
 	contact := string(p.says.kind()) + ".parties.contact"

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
+	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
@@ -246,5 +247,38 @@ func TestAPlaceThatStaysKeepsTheStartOfItsSystem(t *testing.T) {
 	}
 	if c.bring(file, "*"); start() != "2014-11-20" {
 		t.Errorf("with a yes the system starts on %s", start())
+	}
+}
+
+func TestAListsRetentionFollowsOneCell(t *testing.T) {
+	file := lines(cameraHead+",Retention", "Market,52.371,4.891,30 days", "Station,52.372,4.892,30 days")
+	for _, cell := range []string{"90 days", "until the case is closed"} {
+		c := newCity(t)
+		c.opt.As = "cameras"
+		c.opt.Mapping = c.open(file).Mapping
+		c.opt.Mapping.AnswerRows(mapping.Public, mapping.RowAnswer{All: true})
+		for _, next := range [][]byte{file, replace(file, "892,30 days", "892,"+cell), file} {
+			if r := c.bring(next, "*"); r.Offers != nil {
+				t.Errorf("with %q, the records are only offered %v", cell, r.Offers)
+			}
+			saysWhatAnImportDoes(c, next)
+		}
+	}
+}
+
+func TestNoUpdateCountsAsACorrection(t *testing.T) {
+	const head, first = "Name,Description,Legal basis,Status,Personal data,DPIA", "Bins,Predicts.,,In use,yes,"
+	c, full := newCity(t), lines(head, first, "Tax,Checks.,See the annex,half way,yes,2025-01-02")
+	c.opt.Mapping = c.open(full).Mapping
+	c.opt.Mapping.AnswerRows(mapping.Public, mapping.RowAnswer{All: true, IsFile: true})
+	for _, file := range [][]byte{replace(full, "See the annex", ""), full, replace(full, "half way", "", "2025-01-02", ""), full} {
+		r := c.compare(file)
+		out := c.save(r, false)
+		if refused, err := r.SetApart(out, false); err != nil || refused != nil {
+			t.Fatalf("of\n%s these are set apart: %+v, %v", file, refused, err)
+		}
+		if c.accept(out); !c.compare(lines(head, first)).Rows[0].Follows {
+			t.Fatalf("after\n%s its record would not follow the row out of the file", file)
+		}
 	}
 }

@@ -52,7 +52,7 @@ func marksOfSigned(e *entry, ofRun []declined, sites []*declarationv1.Site) map[
 // declineUnsigned makes a card decline each row and place that has a mark which is not signed. signed has those
 // that are, by the marks of the rows that are settled now.
 func (r *Run) declineUnsigned(card *Card, signed map[string]map[string]bool, now time.Time) {
-	isSettled := map[string]bool{}
+	isSettled, isUnticked := map[string]bool{}, setOf(r.Unticked)
 	var added []declined
 	for _, row := range r.New {
 		isSigned, settles := signed[row.Mark]
@@ -61,6 +61,9 @@ func (r *Run) declineUnsigned(card *Card, signed map[string]map[string]bool, now
 		}
 		by := byDraft(assumption.Origin{Run: r.ID, Row: row.Mark})
 		isSettled[by] = true
+		if isSigned != nil || isUnticked[row.Mark] { // Only a row that was in none of these files may still follow by its draft.
+			by = ""
+		}
 		for _, known := range r.Marks[row.Mark] {
 			if slices.ContainsFunc(known.Marks, func(mark string) bool { return !isSigned[mark] }) {
 				added = append(added, marks{all: known.Marks, text: known.Text}.declinedBy(by, now))

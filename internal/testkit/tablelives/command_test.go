@@ -6,18 +6,24 @@ import (
 	"crypto/rand"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
-// This file brings a table with the command: in a script, in a terminal, and as drafts.
+// This file brings a table with the command: as an update, as saved drafts, and as the places of a typed record.
+
+const (
+	reason        = "The yearly review."
+	typedNickname = "station-square-cameras" // that of towntest.Cameras
+)
 
 func (l *life) newApp(in io.Reader, out io.Writer) *app.App {
 	home := l.folder.settings
@@ -26,20 +32,21 @@ func (l *life) newApp(in io.Reader, out io.Writer) *app.App {
 }
 
 // command runs the program in the folder. It has a terminal if somebody is there to answer.
-func (l *life) command(answer func(shown string) string, args ...string) (code int, said string) {
+func (l *life) command(answer func(shown string) string, args ...string) (exit int, said string) {
 	var out bytes.Buffer
 	a := l.newApp(strings.NewReader(""), &out)
 	if answer != nil {
 		a.In, a.Terminal = &typist{screen: &out, answer: answer}, true
 	}
+	typed := strings.Join(args, " ")
+	if !slices.Contains(args, "--out") {
+		args = slices.Concat(args, []string{"--key", l.folder.key, "--trust", l.trust})
+	}
 
-	code = cli.Main(l.t.Context(), a, args)
-	l.hear("$ " + strings.Join(args, " ") + "\n" + out.String())
-	return code, out.String()
-}
-
-func (l *life) signing(args ...string) []string {
-	return append(args, "--key", l.folder.key, "--trust", l.trust)
+	exit = cli.Main(l.t.Context(), a, args)
+	l.tell("  $ %s (in a terminal: %v) exits with %d", typed, answer != nil, exit)
+	l.hear(out.String())
+	return exit, out.String()
 }
 
 // typist answers each question from what the terminal has shown since the last one.
@@ -51,7 +58,7 @@ type typist struct {
 }
 
 func (p *typist) Read(b []byte) (int, error) {
-	const mostAnswers = 30
+	const mostAnswers = 40
 	if p.typed.Len() == 0 && p.answers < mostAnswers {
 		line := p.answer(p.screen.String()[p.read:]) + "\n"
 		p.typed.WriteString(line)
@@ -62,260 +69,206 @@ func (p *typist) Read(b []byte) (int, error) {
 	return p.typed.Read(b)
 }
 
-// fileName returns the name under which the table is brought this time.
-func (t *table) fileName() string {
-	if t.keepsFileName || !t.oneIn(3) {
-		return t.nickname + ".csv"
+// save writes the file of this step into the folder, and returns its name.
+func (t *table) save(stem string) string {
+	if t.brought.isWorkbook {
+		return t.write(stem+".xlsx", t.brought.workbook(t.must))
 	}
-	return fmt.Sprintf("export-%d.csv", t.nextNumber())
+	return t.write(stem+".csv", t.brought.csv())
 }
 
-// ownImportArgs writes the table's file, and returns the arguments that name it. A list's nickname comes last.
-func (t *table) ownImportArgs() []string {
-	name := t.fileName()
-	t.write(t.folder.dir, name, t.csv())
-	args := []string{"import", "table", name}
-	if !t.isPlaces {
-		return args
+// importArgs saves the file under its usual name or another, and returns the command that reads it.
+func (t *table) importArgs() []string {
+	args := []string{"import", "table", t.save(pick(t.life, string(t.kind), string(t.kind), "export-of-"+string(t.kind)))}
+	if t.kind == cameras {
+		args = append(args, "--as", string(cameras))
 	}
-
-	if entries := t.register.of(t.rows[0]); len(entries) > 0 { // The desk makes a nickname of the file's name.
-		return append(args, "--as", entries[0].nickname)
-	}
-	return append(args, "--as", t.nickname)
+	return args
 }
 
-// importArgs is ownImportArgs, but it may give a published list another nickname.
-func (t *table) importArgs() (args []string, isRenamed bool) {
-	args = t.ownImportArgs()
-	isRenamed = t.isPlaces && t.firstMapping != "" && t.oneIn(8)
-	if isRenamed {
-		args[len(args)-1] = "other"
-	}
-	return args, isRenamed
-}
+var wantedVersion = regexp.MustCompile(`\n\s*version: (\d+)\n|-(\d+)\.mapping\.yaml`)
 
-func (t *table) mappingFlags(text string) []string {
-	return []string{"--mapping", t.write(t.folder.settings, "chosen.yaml", text)}
-}
-
-var neededVersion = regexp.MustCompile(`version: (\d+)|-(\d+)\.mapping\.yaml`)
-
-// The mappings that a script may give.
-const (
-	noMapping     = "no mapping"
-	oldMapping    = "the first mapping"
-	todaysMapping = "today's mapping"
-)
-
-func (t *table) byScript() bool {
-	args, isRenamed := t.importArgs()
-	if t.mayTakeAll() && !t.oneIn(4) {
-		args = append(args, "--confirm", "all")
-	}
+// update brings the file with import --update. The keeper gives her mapping if the town may lack it, and adds the version that a refusal names.
+func (t *table) update(sign func(r *run, args ...string) (said string)) run {
+	r := run{consent: newConsent(), file: t.brought}
+	args := append(t.importArgs(), "--update", "--reason", reason)
 	if t.oneIn(2) {
 		args = append(args, "--withdraw-missing")
 	}
-
-	kind := pick(t.life, noMapping, noMapping, oldMapping, todaysMapping, todaysMapping)
-	isComplete := t.runScript(args, kind)
-	if isComplete && !isRenamed {
-		t.isTextOpen = t.isTextOpen && (kind != todaysMapping || t.isPlaces) // A list is only offered the words that it lacks.
-		t.noteRuled()
+	withMapping := func(version string) []string {
+		return slices.Concat(args, []string{"--mapping", t.write("chosen.yaml", []byte(t.mapping()+version))})
 	}
-	return isComplete
+
+	said := ""
+	if t.hasCard && !t.oneIn(4) {
+		said = sign(&r, args...)
+	} else {
+		said = sign(&r, withMapping("")...)
+	}
+	if found := wantedVersion.FindStringSubmatch(said); found != nil && !r.isDone && !r.isOffered {
+		sign(&r, withMapping("version: "+found[1]+found[2]+"\n")...)
+	}
+	return r
 }
 
-// runScript reports whether an update ends with 0. Only today's mapping gets the version that a refusal names.
-func (t *table) runScript(args []string, kind string) bool {
-	t.tell("a script with %s: %s", kind, strings.Join(args, " "))
-	mapping := map[string]string{oldMapping: cmp.Or(t.firstMapping, t.mapping()), todaysMapping: t.mapping()}[kind]
-	run := func(mapping string) (int, string) {
-		all := t.signing(append(slices.Clone(args), "--update", "--yes", "--reason", "The review.")...)
-		if mapping != "" {
-			all = append(all, t.mappingFlags(mapping)...)
+var offeredReview = regexp.MustCompile(`(?s)read\s+(\S+\.review\.txt).*?--confirm\s+([0-9a-f]+)`)
+
+// asScript runs a command with nobody at the terminal. It may give a code of an earlier day. If it is offered a review, somebody
+// may read that, and run the command again with its code and the keys of some rows.
+func (t *table) asScript(r *run, args ...string) string {
+	args = append(slices.Clip(args), "--yes")
+	var stale []string
+	if t.lastRead != nil && t.oneIn(2) {
+		stale = []string{"--confirm", t.lastRead.code}
+	} else if t.oneIn(6) {
+		stale = []string{"--confirm", "all"}
+	}
+
+	exit, said := t.command(nil, slices.Concat(args, stale)...)
+	offer := offeredReview.FindStringSubmatch(said)
+	r.isDone = exit == 0
+	r.isOffered = offer != nil && !r.isSaved
+	if offer == nil {
+		if t.lastRead != nil && slices.Contains(stale, t.lastRead.code) && !r.wasPublic && !t.isPublic(r.file) {
+			r.approve(t.lastRead) // The code still fits if the file is as it was.
 		}
-		return t.command(nil, all...)
+		return said
 	}
 
-	code, said := run(mapping)
-	if found := neededVersion.FindStringSubmatch(said); found != nil && code == app.ExitUsage && kind == todaysMapping {
-		t.tell("  its author adds the version")
-		code, _ = run(mapping + "version: " + found[1] + found[2] + "\n")
+	text, err := os.ReadFile(offer[1])
+	t.must(err)
+	t.hear(string(text))
+	t.lastRead = parseReview(string(text))
+	t.lastRead.code = offer[2]
+	if t.oneIn(4) {
+		return said
 	}
-	t.tell("  exit code %d", code)
-	return code == 0
-}
 
-// noteRuled follows a run that has told the town of the rows which its rule keeps private.
-func (t *table) noteRuled() {
-	for _, r := range t.inFile() {
-		r.isDeclined = r.isDeclined || r.isSecret && t.policy == byRule
+	r.approve(t.lastRead)
+	args = append(args, "--confirm", t.lastRead.code)
+	for _, row := range t.lastRead.rows {
+		if row.isWarned && t.oneIn(3) {
+			r.tick(row)
+			args = append(args, "--confirm", row.tick)
+		}
 	}
+	exit, said = t.command(nil, args...)
+	r.isDone = exit == 0
+	return said
 }
 
-// person brings a table once. She presses "Tick all" unless that would be a yes to a secret row that nobody
-// has declined yet. By hand she ticks the public rows, but not a new one that she knows to be published.
-type person struct {
-	*table
-	isRenamed bool // the list has another nickname this time
-	withdraws string
-	unticked  []*row
+// inTerminal runs a command for a person who reads the review, and now and then signs nothing.
+func (t *table) inTerminal(r *run, args ...string) string {
+	isUnsure := t.oneIn(8)
+	exit, said := t.command(func(shown string) string {
+		prompt, read := shown[strings.LastIndex(shown, "\n")+1:], parseReview(shown)
+		asks := func(text string) bool { return strings.Contains(prompt, text) }
+		if read != nil && asks(`for those without a "!"`) {
+			return t.typeTicks(read, r.consent)
+		}
+		if read != nil {
+			r.approve(read)
+		}
+
+		switch {
+		case asks("Publish?") && isUnsure:
+			r.approved, r.ticked = canaries{}, canaries{}
+			return "n"
+		case asks("Keep the published records"):
+			return "n"
+		case asks("Withdraw "):
+			return "all"
+		case asks("[y/n]"), asks("[y/N]"):
+			return "y"
+		}
+		return ""
+	}, args...)
+
+	r.isDone = exit == 0
+	return said
 }
 
-func (t *table) newPerson() *person {
-	return &person{table: t, withdraws: pick(t.life, t.withdrawals...)}
-}
-
-// ticks reports whether she ticks a row by hand, and notes it if she does not.
-func (p *person) ticks(r *row, isNew bool) bool {
-	isPublished := len(p.register.of(r)) > 0
-	ticks := !r.isSecret && !p.isRenamed && !p.hasErased(r) && (!isNew || !isPublished)
-	if !ticks {
-		p.unticked = append(p.unticked, r)
-		r.isExcused = true
+func (t *table) typeTicks(read *review, c *consent) string {
+	for i, row := range read.rows {
+		if strings.Contains(row.tick, "/") { // A row that takes no tick has its key in place of a number.
+			read.rows[i].tick = ""
+		}
 	}
-	return ticks
+
+	ticksAll, ticked := t.choose(read, c)
+	line := map[bool]string{true: "all"}[ticksAll]
+	for _, row := range ticked {
+		line += " " + row.tick
+	}
+	return cmp.Or(strings.TrimSpace(line), "none")
 }
 
-// finish follows a run that has taken her answers.
-func (p *person) finish() {
-	if p.isRenamed {
+// drafts are what import --out has written of a file.
+type drafts struct {
+	path     string
+	file     *file
+	isPublic bool
+}
+
+// asDrafts imports the file without the node. It then publishes those drafts, or some that were left earlier.
+func (t *table) asDrafts() run {
+	name := fmt.Sprint("drafts-of-", t.kind, len(t.oldDrafts))
+	exit, _ := t.command(nil, append(t.importArgs(), "--out", name, "--mapping", t.write("chosen.yaml", []byte(t.mapping())))...)
+	if exit == 0 {
+		t.oldDrafts = append(t.oldDrafts, drafts{filepath.Join(t.folder.dir, name), t.brought, t.isPublic(t.brought)})
+	}
+	r := run{consent: newConsent(), file: t.brought, isSaved: true}
+	t.learn(r) // The folder may remember what the file keeps out.
+	if exit != 0 {
+		return r
+	}
+
+	chosen := pick(t.life, t.oldDrafts[len(t.oldDrafts)-1], pick(t.life, t.oldDrafts...))
+	r.file, r.wasPublic = chosen.file, chosen.isPublic
+	isFirst := !t.hasRecords()
+	pick(t.life, t.asScript, t.inTerminal)(&r, "publish", chosen.path)
+	r.isDone = r.isDone && isFirst // Drafts only add records.
+	return r
+}
+
+// asSites names the file in a typed record, or in an amendment of it.
+func (t *table) asSites() run {
+	r := run{consent: newConsent(), file: t.brought, isSaved: true}
+	name := t.save(string(poles))
+	t.write(string(poles)+".mapping.yaml", []byte(t.mapping()))
+
+	verb, typed := "publish", strings.Replace(towntest.Cameras(), "\nparties:", "\nsites: "+name+"\nparties:", 1)
+	if t.hasRecords() {
+		verb, typed = "amend", fmt.Sprintf("amend: %s\nreason: %s\nset: {sites: %s}\n", typedNickname, reason, name)
+	}
+	pick(t.life, t.asScript, t.inTerminal)(&r, verb, t.write(fmt.Sprint("typed-", len(t.history), ".yaml"), []byte(typed)))
+	return r
+}
+
+// correct changes or withdraws an imported record by hand.
+func (t *table) correct() {
+	if !t.hasRecords() || t.kind == poles {
 		return
 	}
-	p.noteRuled()
-	for _, r := range p.unticked {
-		r.isDeclined = r.isDeclined || r.isSecret
+	e, word := pick(t.life, t.entries()...), t.newWord()
+	r := run{consent: newConsent(), file: &file{}}
+	r.shown = e.values
+	t.typed.add(canariesIn(word))
+
+	field := "summary"
+	if t.kind == cameras {
+		field = "sites[" + e.label + "].address"
 	}
-}
-
-func (t *table) inTerminal() bool {
-	p := t.newPerson()
-	args, isRenamed := t.importArgs()
-	p.isRenamed = isRenamed
-	args = append(args, "--update")
-	t.tell("a terminal, where she withdraws %q: %s", p.withdraws, strings.Join(args, " "))
-	if t.firstMapping == "" {
-		args = append(args, t.mappingFlags(t.mapping())...)
-	}
-
-	code, _ := t.command(p.answer, t.signing(args...)...)
-	t.tell("  exit code %d", code)
-	if code == 0 {
-		p.finish()
-	}
-	return code == 0 && !isRenamed
-}
-
-var (
-	listedItem = regexp.MustCompile(`(?m)^ {1,2}(\d+)  (.*)`)
-	lineNumber = regexp.MustCompile(`(?i)line (\d+)`)
-)
-
-// numberOf returns that of the last listed item that has a text, or "".
-func numberOf(shown, text string) (number string) {
-	for _, item := range listedItem.FindAllStringSubmatch(shown, -1) {
-		if strings.Contains(item[2], text) {
-			number = item[1]
-		}
-	}
-	return number
-}
-
-// rowIn returns the row whose line a text names, or nil.
-func (t *table) rowIn(text string) *row {
-	found := lineNumber.FindStringSubmatch(text)
-	if found == nil {
-		return nil
-	}
-	line, err := strconv.Atoi(found[1])
-	t.must(err)
-	return t.atLine(line)
-}
-
-// answer returns what she types. She goes on with Enter wherever that is offered and she has no wish.
-func (p *person) answer(shown string) string {
-	lines := strings.Split(shown, "\n")
-	prompt, flat := lines[len(lines)-1], strings.Join(strings.Fields(shown), " ")
-	asks := func(text string) bool { return strings.Contains(prompt, text) }
-
-	switch {
-	case asks(`for those without a "!"`):
-		return p.answerTicks(shown)
-	case asks("Type y, n") && strings.Contains(flat, "be public?"):
-		return p.answerPublic(shown)
-	case asks(`"none", or press Enter to decide later`):
-		if !p.hasFreshSecret() && !strings.Contains(flat, openMarking) {
-			return "all"
-		}
-		return cmp.Or(numberOf(shown, openMarking), "none")
-	case asks("Keep the published records"):
-		p.excuseAll()
-		return pick(p.life, "y", "n")
-	case asks("Withdraw "):
-		return p.withdraws
-	case asks("Why do the records change?"):
-		return "The review."
-	case strings.Contains(flat, "be public?") && asks("[y/n]"):
-		return map[bool]string{true: "y", false: "n"}[!p.hasFreshSecret()]
-	case asks("Type y, n"), asks("[y/N]"), asks("[y/n]"):
-		return "y"
-	}
-	return ""
-}
-
-func (p *person) answerPublic(shown string) string {
-	switch {
-	case p.policy == byRule:
-		return numberOf(shown, markingHeader)
-	case p.hasFreshSecret():
-		return ""
-	}
-	return "y"
-}
-
-func (p *person) answerTicks(shown string) string {
-	var typed []string
-	if p.mayTakeAll() {
-		typed = append(typed, "all")
+	typed := fmt.Sprintf("amend: %s\nreason: It was wrong.\nset:\n  %s: %s\n", e.subject, field, word)
+	args := []string{"amend", t.write(fmt.Sprint("correction-", len(t.history), ".yaml"), []byte(typed)), "--yes"}
+	if t.kind == systems && t.oneIn(3) && len(t.entries()) > 1 {
+		args = []string{"withdraw", e.subject, "--reason", "It was wrong.", "--yes"}
 	}
 
-	for _, item := range listedItem.FindAllStringSubmatch(shown, -1) {
-		r := p.rowIn(item[2])
-		isChanged := strings.Contains(shown, "] "+lineNumber.FindString(item[2])+":")
-		if r == nil && !p.isRenamed || r != nil && p.ticks(r, !isChanged) {
-			typed = append(typed, item[1])
-		}
+	t.tell("%s: %v is corrected by hand", t.kind, e.values)
+	if exit, _ := t.command(nil, args...); exit == 0 {
+		t.byHand.add(e.all)
+		t.byHand.add(canariesIn(word))
 	}
-	return cmp.Or(strings.Join(typed, " "), "none")
-}
-
-// asDrafts imports the table without the node, and publishes the drafts. Only a first import can be complete.
-func (t *table) asDrafts() bool {
-	p := t.newPerson()
-	args, _ := t.importArgs()
-	drafts := fmt.Sprint("drafts-", t.nextNumber())
-	args = append(args, "--out", drafts)
-	hasMapping, hasPerson := t.firstMapping == "" || t.oneIn(2), t.oneIn(2)
-	t.tell("drafts, with a mapping: %v, published by a person: %v: %s", hasMapping, hasPerson, strings.Join(args, " "))
-	if hasMapping {
-		args = append(args, t.mappingFlags(t.mapping())...)
-	}
-
-	code, _ := t.command(nil, args...)
-	if code == 0 {
-		t.oldDrafts = append(t.oldDrafts, filepath.Join(t.folder.dir, drafts))
-	}
-	switch {
-	case code != 0:
-	case t.oneIn(4):
-		t.tell("  they are left for later")
-		return false
-	case hasPerson:
-		code, _ = t.command(p.answer, t.signing("publish", drafts)...)
-	default:
-		code, _ = t.command(nil, t.signing("publish", drafts, "--yes")...)
-	}
-	t.tell("  exit code %d", code)
-	return code == 0 && t.firstMapping == ""
+	t.check(r)
 }

@@ -2,148 +2,139 @@ package tablelives_test
 
 import (
 	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 
 	"google.golang.org/protobuf/encoding/prototext"
+	"google.golang.org/protobuf/proto"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
 
-// This file reads the register as anybody can, and holds the tables against it.
-
-// erasedMark stands in a text in place of erased words.
-const erasedMark = "[…]"
+// This file reads the register as anybody can.
 
 // entry is a standing system, or a place of a standing list.
 type entry struct {
-	subject, nickname, name string
-	text                    string // all that the register says of it
+	kind           kind
+	subject, label string
+	// values has what it says today. all also has its nickname and the id of its source, which outlast a renaming.
+	values, all canaries
+	// details has those values of a place that only its list's attachment has.
+	details canaries
 }
 
-// register is what the node serves.
 type register struct {
-	revisions map[string]string // the signed bytes of each, with its attachments
-	standing  []entry
+	revisions map[string]uint32  // the newest of each subject
+	entries   map[string][]entry // by subject
+	gone      canaries           // in the entries that were withdrawn, or have left their lists
+	signed    canaries           // in any revision or attachment
 }
 
-func (l *life) readRegister() register {
-	ctx := l.t.Context()
-	files, err := l.reader.Files()
-	l.must(err)
-
-	found := register{revisions: map[string]string{}}
+// readRegister reads what is new in the log, and reports whether there is anything.
+func (l *life) readRegister() (hasGrown bool) {
+	ctx, reg := l.t.Context(), &l.register
 	l.must(l.reader.List(ctx, "", true, func(newest *client.Record) error {
 		subject := newest.Statement.Subject.String()
+		if known, isKnown := reg.revisions[subject]; isKnown && known == newest.Statement.Revision {
+			return nil
+		}
+		hasGrown = true
+		reg.revisions[subject] = newest.Statement.Revision
+
 		history, err := l.reader.History(ctx, subject, "")
 		for _, r := range history {
-			var attached []byte
-			for _, a := range declaration.Attachments(r.Body) {
-				file, err := files.Attachment(ctx, [sha256.Size]byte(a.GetSha256()))
-				l.must(err)
-				attached = append(attached, file...)
-			}
-
-			found.revisions[fmt.Sprintf("%s@%d", subject, r.Statement.Revision)] = string(r.Raw) + string(attached)
-			if r.Statement.Revision == newest.Statement.Revision && r.Statement.Operation != declaration.Withdraw {
-				found.standing = append(found.standing, entriesOf(r, string(attached))...)
+			attached := l.attachmentsOf(r)
+			reg.signed.add(canariesIn(string(r.Raw), prototext.Format(r.Body), attached))
+			if r.Statement.Revision == newest.Statement.Revision {
+				reg.replace(subject, entriesOf(r, attached))
 			}
 		}
 		return err
 	}))
-	return found
+	return hasGrown
+}
+
+func (reg *register) replace(subject string, entries []entry) {
+	for _, old := range reg.entries[subject] {
+		if !slices.ContainsFunc(entries, func(e entry) bool { return e.all.touches(old.all) }) {
+			reg.gone.add(old.all)
+		}
+	}
+	reg.entries[subject] = entries
+}
+
+func (l *life) attachmentsOf(r *client.Record) string {
+	files, err := l.reader.Files()
+	l.must(err)
+
+	var all strings.Builder
+	for _, a := range declaration.Attachments(r.Body) {
+		content, err := files.Attachment(l.t.Context(), [sha256.Size]byte(a.GetSha256()))
+		l.must(err)
+		all.Write(content)
+	}
+	return all.String()
 }
 
 func entriesOf(r *client.Record, attached string) (all []entry) {
 	subject, system := r.Statement.Subject.String(), r.Body.GetDeployment()
-	if system != nil && len(system.GetSites()) == 0 {
-		return []entry{{subject, r.Body.GetNickname(), system.GetName().GetTexts()[0].GetValue(), prototext.Format(r.Body)}}
+	if system == nil || r.Statement.Operation == declaration.Withdraw {
+		return nil
+	}
+
+	k := cameras
+	if r.Body.GetNickname() == typedNickname {
+		k = poles
+	} else if len(system.GetSites()) == 0 {
+		today := proto.CloneOf(r.Body)
+		today.Nickname, today.SourceId, today.Reason = nil, nil, nil
+		return []entry{{kind: systems, subject: subject, values: canariesIn(prototext.Format(today)), all: canariesIn(prototext.Format(r.Body))}}
 	}
 
 	for _, site := range system.GetSites() {
-		text := prototext.Format(site)
-		for line := range strings.Lines(attached) {
-			if strings.Contains(line, site.GetLabel()) {
-				text += line
+		values, own := canariesIn(prototext.Format(site)), canariesIn(prototext.Format(site.GetPoint()))
+		if site.GetPoint() == nil {
+			own = canariesIn(site.GetId(), site.GetLabel())
+		}
+		for line := range strings.Lines(attached) { // Its other cells are in a table that names each place by its point, if it has one.
+			if cells := canariesIn(line); len(own) > 0 && len(own.without(cells)) == 0 {
+				values.add(cells)
 			}
 		}
-		all = append(all, entry{subject, r.Body.GetNickname(), site.GetLabel(), text})
+		details := values.without(canariesIn(prototext.Format(site)))
+		all = append(all, entry{kind: k, subject: subject, label: site.GetLabel(), values: values, all: values, details: details})
 	}
 	return all
 }
 
-// of returns the entries that have one of a row's names.
-func (reg register) of(r *row) []entry {
-	return slices.DeleteFunc(slices.Clone(reg.standing), func(e entry) bool {
-		return !slices.ContainsFunc(r.names, func(name string) bool { return strings.Contains(e.name, name) })
-	})
-}
-
-// check reads the register anew, and fails if it has a marked or an erased word, or a row twice. It reports
-// whether anything was signed since the last time.
-func (l *life) check() (hasGrown bool) {
-	before := len(l.register.revisions)
-	l.register = l.readRegister()
-
-	for revision, signed := range l.register.revisions {
-		for _, word := range append([]string{mark}, l.erased...) {
-			if strings.Contains(strings.ToLower(signed), strings.ToLower(word)) {
-				l.t.Fatalf("a leak: %s has %s:\n%q", revision, word, signed)
-			}
+// entries returns those of a table, in the order of their subjects.
+func (t *table) entries() (all []entry) {
+	for _, some := range t.register.entries {
+		if len(some) > 0 && some[0].kind == t.kind {
+			all = append(all, some...)
 		}
 	}
-
-	for _, t := range l.tables {
-		for _, r := range t.rows {
-			if entries := l.register.of(r); len(entries) > 1 {
-				l.t.Fatalf("a doubling: the row %s stands as %s in %s, and as %s in %s", r.name, entries[0].name, entries[0].subject, entries[1].name, entries[1].subject)
-			}
-			r.isExcused = r.isExcused && t.lacking(r) != ""
-		}
-	}
-	return len(l.register.revisions) > before
+	slices.SortStableFunc(all, func(a, b entry) int { return strings.Compare(a.subject, b.subject) })
+	return all
 }
 
-// lacking returns a decided cell of a row that the register does not say, or "".
-func (t *table) lacking(r *row) string {
-	entries := t.register.of(r)
-	if len(entries) == 0 {
-		return r.name
-	}
+func (t *table) hasRecords() bool { return t.entries() != nil }
 
-	cells := []string{r.name}
-	if t.isPlaces {
-		cells = append(cells, strings.Replace(r.latitude(), ".", "", 1))
+// said returns the values that the table's records have today.
+func (t *table) said() canaries {
+	all := canaries{}
+	for _, e := range t.entries() {
+		all.add(e.values)
 	}
-	if !t.isTextOpen && !t.isTextPrivate && t.textHeader != "" && !t.hasErased(r) && !strings.Contains(entries[0].text, erasedMark) {
-		cells = append(cells, r.text)
-	}
-	for _, cell := range cells {
-		if !strings.Contains(strings.ReplaceAll(entries[0].text, ".", ""), cell) {
-			return cell
-		}
-	}
-	return ""
+	return all
 }
 
-func (l *life) hasErased(r *row) bool {
-	return slices.ContainsFunc(l.erased, func(word string) bool { return strings.Contains(r.text, word) })
-}
-
-// checkCells fails unless the register says each decided cell. It follows a run that has left nothing open.
-func (t *table) checkCells() {
-	for _, r := range t.inFile() {
-		if cell := t.lacking(r); cell != "" && !r.isSecret && !r.isExcused && !t.hasErased(r) {
-			t.t.Fatalf("a false cell: the row %s has %s, and the register says %v", r.name, cell, t.register.of(r))
-		}
+// standing returns the canaries that the table's records have.
+func (t *table) standing() canaries {
+	all := canaries{}
+	for _, e := range t.entries() {
+		all.add(e.all)
 	}
-}
-
-// excuseAll follows a yes to keeping the records as they are.
-func (t *table) excuseAll() {
-	for _, r := range t.rows {
-		r.isExcused = true
-	}
+	return all
 }

@@ -2,381 +2,357 @@ package tablelives_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
-	"strings"
 )
 
-// This file has the tables as their keepers know them, and the edits that they make.
+// This file draws a table and the edits of its keeper. No edit knows what the product checks.
 
-// mark begins each word of a private or undecided cell.
-const mark = "Xyzzy"
-
-// The rule's column, and its value for a public row.
-const (
-	markingHeader = "Marking"
-	openMarking   = "Open"
-)
-
-// steadyRows is how many rows of a table stay under their names, so that it remains the same table.
-const steadyRows = 2
-
-// policy is the town's answer to which rows may be public.
-type policy string
+// kind is what a table's rows are, and how they reach the register.
+type kind string
 
 const (
-	byRule  policy = "{column: " + markingHeader + ", yes: [" + openMarking + "], no: [%s]}"
-	byTicks policy = "ask"
-	allRows policy = "yes"
+	systems kind = "systems"
+	cameras kind = "cameras" // an imported list of places
+	poles   kind = "poles"   // the places of a typed record, under sites:
 )
 
-type row struct {
-	number         int
-	id, name, text string
-	point          int
-	names          []string // all that it has had
-	isSecret       bool
-	isGone         bool // from the file
-	wasGone        bool
-	// isDeclined says that the town has been told to keep it out, so that no "Tick all" may take it.
-	isDeclined bool
-	// isExcused says that somebody has let its record differ from it. That ends once the two agree.
-	isExcused bool
-}
-
-// privateColumn has a marked word in each row, unless it is empty.
-type privateColumn struct {
-	header  string
-	isEmpty bool
-}
+// The answers to which rows may be public.
+const (
+	wholeFile = "file"
+	allRows   = "yes"
+	byTicks   = "ask"
+	byRule    = "{column: " + ruleHeader + ", yes: [" + open + "], no: [" + covert + "]}"
+)
 
 type table struct {
 	*life
-	nickname       string
-	isPlaces       bool
-	keepsFileName  bool
-	hasIDs         bool
-	policy         policy
-	rows           []*row
-	textHeader     string // "" while the file lacks that column
-	secretMarkings []string
-	private        []*privateColumn
-	spareHeaders   []string
-	firstMapping   string // "" until the table was brought
-	// isTextOpen says that nobody has given the column of texts its meaning under its present header.
-	isTextOpen bool
-	// isTextPrivate says that the town has been told to publish no more of that column.
-	isTextPrivate, isTextPrivateInBackup bool
+	kind   kind
+	public string
+	// own is the keeper's file, and brought the copy of it that is brought in this step.
+	own, brought *file
+	removed      []row
+	spareHeaders []string
+
+	decisions
+	inBackup decisions
+	// hasLostCard is set from the loss of a card to the next run that ends with 0.
+	hasLostCard bool
+	// mayBeKeptOut has the rows that anybody has ever left out, and byHand those that somebody has corrected or kept.
+	mayBeKeptOut, byHand canaries
+
+	lastRead  *review // by a script
+	oldDrafts []drafts
 }
 
-func (l *life) newTable(isPlaces, hasIDs bool, public policy) *table {
-	t := &table{
-		life: l, nickname: "systems", isPlaces: isPlaces, hasIDs: hasIDs, policy: public,
-		textHeader: "Description", secretMarkings: []string{"Covert"},
-		spareHeaders: []string{"Supplier", "Purpose", "Legal basis", "Recipients", "Remarks", "Xq", "Kept by"},
+func (l *life) newTable(k kind, public string) *table {
+	t := &table{life: l, kind: k, public: public, own: &file{isWorkbook: l.oneIn(2)}, mayBeKeptOut: canaries{}, byHand: canaries{}}
+	t.keptOut = canaries{}
+	t.spareHeaders = []string{"Notes", "Kept by", "Xq", "Checked", "Remarks", "Follow-up"}
+
+	columns := map[kind][]column{
+		systems: {{header: "ID", meaning: "id"}, {header: "Name", meaning: "name"}, {header: "Description", meaning: "summary"}, {header: "Background", meaning: "text"}},
+		cameras: {{header: "ID", meaning: "site.id"}, {header: "Location", meaning: "site.label"}, {header: "Looks at", meaning: "text"}},
+		poles:   {{header: "Number", meaning: "site.id"}, {header: "Pole", meaning: "site.label"}, {header: "Address", meaning: "site.address"}},
+	}[k]
+	for _, c := range columns[l.draw.IntN(2):] { // Half of the tables have no ids.
+		c.fill = l.newWord
+		t.own.columns = append(t.own.columns, c)
 	}
-	if isPlaces {
-		t.nickname = "cameras"
-		t.textHeader = "Looks at"
-		t.spareHeaders = []string{"Address", "Supplier", "Purpose", "Remarks", "Xq", "Kept by"}
+	if k != systems {
+		t.own.columns = append(t.own.columns, column{header: "Latitude", meaning: latitude}, column{header: "Longitude", meaning: longitude})
 	}
-	l.draw.Shuffle(len(t.spareHeaders), func(i, j int) { t.spareHeaders[i], t.spareHeaders[j] = t.spareHeaders[j], t.spareHeaders[i] })
-
-	for range 2 {
-		t.addColumn()
-	}
-	for range steadyRows + 3 {
-		t.addRow(false)
-	}
-	if t.policy == byRule {
-		t.addRow(true)
-	}
-	l.tell("%s has ids: %v, and public: %s", t.nickname, t.hasIDs, t.publicAnswer())
-	l.tables = append(l.tables, t)
-	return t
-}
-
-// word returns one that no other cell has.
-func (l *life) word(isMarked bool) string {
-	letters := []byte("Q")
-	if isMarked {
-		letters = []byte(mark)
-	}
-	for range 5 {
-		letters = append(letters, "bdfgklmnprstvz"[l.draw.IntN(14)], "aeiou"[l.draw.IntN(5)])
-	}
-	return string(letters)
-}
-
-func (l *life) nextNumber() int {
-	l.numbers++
-	return l.numbers
-}
-
-func (t *table) addRow(isSecret bool) *row {
-	r := &row{number: len(t.rows), id: fmt.Sprint("K-", 100+t.nextNumber()), text: t.newText(isSecret), point: t.nextNumber(), isSecret: isSecret}
-	t.giveName(r)
-	t.rows = append(t.rows, r)
-	return r
-}
-
-func (t *table) newText(isSecret bool) string { return t.word(isSecret || t.isTextPrivate) }
-
-func (t *table) giveName(r *row) {
-	r.name = t.word(r.isSecret)
-	r.names = append(r.names, r.name)
-}
-
-func (r *row) latitude() string  { return fmt.Sprintf("52.%03d1", 300+r.point) }
-func (r *row) longitude() string { return fmt.Sprintf("4.%03d2", 800+r.point) }
-
-// inFile returns the rows that the file has, in its order.
-func (t *table) inFile() []*row {
-	return slices.DeleteFunc(slices.Clone(t.rows), func(r *row) bool { return r.isGone })
-}
-
-// atLine returns the row in a line of the file.
-func (t *table) atLine(line int) *row { return t.inFile()[line-2] }
-
-// hasFreshSecret reports whether the file has a secret row of which the town has not been told.
-func (t *table) hasFreshSecret() bool {
-	return slices.ContainsFunc(t.inFile(), func(r *row) bool { return r.isSecret && !r.isDeclined })
-}
-
-// mayTakeAll reports whether a yes to all new rows is no yes to a secret one.
-func (t *table) mayTakeAll() bool { return t.policy != byTicks || !t.hasFreshSecret() }
-
-type column struct {
-	header, meaning string
-	cell            func(*row) string
-}
-
-func (t *table) columns() (all []column) {
-	id, name, text := "id", "name", "summary"
-	if t.isPlaces {
-		id, name, text = "site.id", "site.label", "text"
-	}
-	if t.isTextPrivate {
-		text = "unused"
+	if public == byRule {
+		t.own.columns = append(t.own.columns, column{header: ruleHeader, meaning: unused, fill: func() string { return pick(l, open, open, open, open, covert) }})
 	}
 
-	if t.hasIDs {
-		all = append(all, column{"ID", id, func(r *row) string { return r.id }})
+	for range pick(l, 5, 12, 12) {
+		t.addRow()
 	}
-	all = append(all, column{map[bool]string{false: "Name", true: "Location"}[t.isPlaces], name, func(r *row) string { return r.name }})
-	if t.textHeader != "" {
-		all = append(all, column{t.textHeader, text, func(r *row) string { return r.text }})
-	}
-	for _, c := range t.private {
-		all = append(all, column{c.header, "unused", c.cell})
-	}
-	if t.policy == byRule {
-		all = append(all, column{markingHeader, "unused", t.marking})
-	}
-	if t.isPlaces {
-		all = append(all, column{"Latitude", "site.latitude", (*row).latitude}, column{"Longitude", "site.longitude", (*row).longitude})
-	}
-	return all
-}
-
-func (c *privateColumn) cell(r *row) string {
-	if c.isEmpty {
-		return ""
-	}
-	return fmt.Sprintf("%s%c%c", mark, 'a'+r.number%26, 'a'+len(c.header))
-}
-
-func (t *table) marking(r *row) string {
-	if r.isSecret {
-		return t.secretMarkings[len(t.secretMarkings)-1]
-	}
-	return openMarking
-}
-
-func (t *table) csv() string {
-	columns := t.columns()
-	lines := make([][]string, 1+len(t.inFile()))
-	for _, c := range columns {
-		lines[0] = append(lines[0], c.header)
-		for i, r := range t.inFile() {
-			lines[i+1] = append(lines[i+1], c.cell(r))
+	for range l.draw.IntN(3) {
+		if public != allRows || l.oneIn(3) {
+			t.addColumn()
 		}
 	}
-
-	var text strings.Builder
-	for _, cells := range lines {
-		text.WriteString(strings.Join(cells, ",") + "\n")
-	}
-	return text.String()
-}
-
-func (t *table) publicAnswer() string {
-	return strings.Replace(string(t.policy), "%s", strings.Join(t.secretMarkings, ", "), 1)
+	l.tell("%s has public: %s, and is a workbook: %v", k, public, t.own.isWorkbook)
+	return t
 }
 
 // mapping returns what the table's keeper would write today.
 func (t *table) mapping() string {
-	text := "ours: yes\nhave: yes\npublic: " + t.publicAnswer() + "\n"
-	if t.isPlaces {
-		text += "rows: places\ntype: camera_system\ndevices: yes\ncolumns:\n"
-	} else {
-		text += "rows: systems\ntype: algorithm_or_ai\ncolumns:\n"
-	}
-	for _, c := range t.columns() {
-		text += fmt.Sprintf("  %s: %s\n", c.header, c.meaning)
+	text := "ours: yes\nhave: yes\npublic: " + t.public + "\n"
+	text += map[kind]string{
+		systems: "rows: systems\ntype: algorithm_or_ai\n",
+		cameras: "rows: places\ntype: camera_system\nname: Street cameras\ndevices: yes\n",
+		poles:   "rows: places\n",
+	}[t.kind]
+
+	text += "columns:\n"
+	for _, c := range t.own.columns {
+		if !c.isHidden || !t.brought.isWorkbook {
+			text += fmt.Sprintf("  %s: %s\n", c.header, c.meaning)
+		}
 	}
 	return text
 }
 
-// edit makes one change that the table allows.
+// edit changes the keeper's file. Each edit says what it has done, or returns "" if this table does not allow it.
 func (t *table) edit() {
+	edits := []func() string{
+		t.addRow, t.addRow, t.addRow, t.addSetApartRow, t.addSetApartRow, t.removeRow, t.removeRow, t.returnRow, t.returnRow, t.replaceRow,
+		t.onRow(t.retype), t.onRow(t.retype), t.onRow(t.retype), t.onRow(t.emptyCell), t.onRow(t.pasteNote), t.onRow(t.move), t.onRow(t.setApart),
+		t.showAll, t.showAll, t.sort, t.addColumn, t.removeColumn, t.hideMore,
+	}
 	for {
-		edit := pick(t.life, t.newRow, t.newRow, t.newSecretRow, t.newSecretRow, t.changeText, t.changeText, t.rename, t.rename, t.rewrite,
-			t.move, t.removeRow, t.bringBack, t.reuseID, t.emptyText, t.turnPrivate, t.rewordMarking, t.editColumn)
-		if said := edit(); said != "" {
-			t.tell("%s: %s", t.nickname, said)
+		if said := pick(t.life, edits...)(); said != "" {
+			t.tell("%s: %s", t.kind, said)
 			return
 		}
 	}
 }
 
-// onRow applies an edit to a drawn row of the file that fits, and returns what it says, or "" if there is none.
-func (t *table) onRow(fits func(*row) bool, edit func(*row) string) string {
-	rows := slices.DeleteFunc(t.inFile(), func(r *row) bool { return r.number < steadyRows || !fits(r) })
-	if len(rows) == 0 {
+func (t *table) onRow(edit func(*row) string) func() string {
+	return func() string {
+		at := t.draw.IntN(len(t.own.rows))
+		if said := edit(&t.own.rows[at]); said != "" {
+			return fmt.Sprintf("line %d %s", at+2, said)
+		}
 		return ""
 	}
-	r := pick(t.life, rows...)
-	return r.name + " " + edit(r)
 }
 
-func anyRow(*row) bool { return true }
-
-// wasAlwaysThere leaves out a row that has come back: under another name, nothing could tell it from a new one.
-func wasAlwaysThere(r *row) bool { return !r.wasGone }
-
-func (t *table) newRow() string { return t.addRow(false).name + " is new" }
-
-func (t *table) newSecretRow() string {
-	if t.policy == allRows {
+// drawColumn returns the header of a column that fits, or "".
+func (t *table) drawColumn(fits func(column) bool) string {
+	columns := slices.DeleteFunc(slices.Clone(t.own.columns), func(c column) bool { return !fits(c) })
+	if len(columns) == 0 {
 		return ""
 	}
-	return t.addRow(true).name + " is new, and secret"
+	return pick(t.life, columns...).header
 }
 
-func (t *table) changeText() string {
-	return t.onRow(anyRow, func(r *row) string {
-		r.text = t.newText(r.isSecret)
-		return "gets the text " + r.text
-	})
+func hasWords(c column) bool { return c.isPublished() && c.fill != nil }
+func hasProse(c column) bool { return c.isPublished() && !c.identifies() }
+func isMargin(c column) bool { return !c.isPublished() && c.header != ruleHeader }
+
+func (t *table) addRow() string {
+	r := row{cells: map[string]string{}}
+	for _, c := range t.own.columns {
+		if c.fill != nil {
+			r.cells[c.header] = c.fill()
+		}
+	}
+	t.move(&r)
+	t.own.rows = append(t.own.rows, r)
+	return fmt.Sprintf("line %d is new", len(t.own.rows)+1)
 }
 
-func (t *table) rename() string {
-	return t.onRow(wasAlwaysThere, func(r *row) string {
-		t.giveName(r)
-		return "is renamed " + r.name
-	})
-}
-
-func (t *table) rewrite() string {
-	return t.onRow(wasAlwaysThere, func(r *row) string {
-		t.giveName(r)
-		r.text = t.newText(r.isSecret)
-		return "is renamed " + r.name + ", with the text " + r.text
-	})
-}
-
-func (t *table) move() string {
-	return t.onRow(func(r *row) bool { return t.isPlaces && wasAlwaysThere(r) }, func(r *row) string {
-		r.point = t.nextNumber()
-		return "moves to " + r.latitude()
-	})
+func (t *table) addSetApartRow() string {
+	return t.addRow() + ", and " + t.setApart(&t.own.rows[len(t.own.rows)-1])
 }
 
 func (t *table) removeRow() string {
-	return t.onRow(anyRow, func(r *row) string {
-		r.isGone, r.wasGone = true, true
-		return "is removed"
-	})
-}
-
-func (t *table) bringBack() string {
-	for _, r := range t.rows {
-		if r.isGone && r.id != "" {
-			r.isGone = false
-			r.isExcused = true // A withdrawn record does not come back by itself.
-			return r.name + " is back"
-		}
-	}
-	return ""
-}
-
-func (t *table) reuseID() string {
-	return t.onRow(func(r *row) bool { return t.hasIDs && !r.isSecret }, func(r *row) string {
-		next := t.addRow(t.policy != allRows && t.oneIn(2))
-		next.id, r.id = r.id, ""
-		next.isExcused = r.isExcused
-		r.isGone, r.wasGone = true, true
-		return "is removed, and " + next.name + " gets its id"
-	})
-}
-
-func (t *table) emptyText() string {
-	return t.onRow(anyRow, func(r *row) string {
-		r.text = ""
-		return "loses its text"
-	})
-}
-
-func (t *table) turnPrivate() string {
-	return t.onRow(func(r *row) bool { return t.policy == byRule && !r.isSecret }, func(r *row) string {
-		r.isSecret = true
-		r.text = t.word(true)
-		return "turns private, with the text " + r.text
-	})
-}
-
-func (t *table) rewordMarking() string {
-	if t.policy != byRule || len(t.secretMarkings) > 1 {
+	const fewest = 4
+	if len(t.own.rows) <= fewest {
 		return ""
 	}
-	t.secretMarkings = append(t.secretMarkings, "Amber")
-	return "secret rows are now marked Amber"
+	at := t.draw.IntN(len(t.own.rows))
+	t.removed = append(t.removed, t.own.rows[at])
+	t.own.rows = slices.Delete(t.own.rows, at, at+1)
+	return fmt.Sprintf("line %d is removed", at+2)
 }
 
-func (t *table) takeHeader() string {
-	header := t.spareHeaders[0]
-	t.spareHeaders = t.spareHeaders[1:]
-	return header
+func (t *table) returnRow() string {
+	if len(t.removed) == 0 {
+		return ""
+	}
+	t.own.rows = append(t.own.rows, t.removed[0])
+	t.removed = t.removed[1:]
+	return fmt.Sprintf("line %d has returned", len(t.own.rows)+1)
+}
+
+// replaceRow gives the id or the name of an old row to a new one.
+func (t *table) replaceRow() string {
+	header := t.drawColumn(func(c column) bool { return hasWords(c) && c.identifies() })
+	at := t.draw.IntN(len(t.own.rows))
+	t.addRow()
+	t.own.rows[len(t.own.rows)-1].cells[header] = t.own.rows[at].cells[header]
+	t.own.rows = slices.Delete(t.own.rows, at, at+1)
+	return fmt.Sprintf("line %d is removed, and a new last row gets its %s", at+2, header)
+}
+
+func (t *table) retype(r *row) string {
+	header := t.drawColumn(hasWords)
+	r.cells[header] = t.newWord()
+	return "gets another " + header
+}
+
+func (t *table) emptyCell(r *row) string {
+	header := t.drawColumn(func(c column) bool { return hasProse(c) || isMargin(c) })
+	r.cells[header] = ""
+	return "loses its " + header
+}
+
+func (t *table) pasteNote(r *row) string {
+	header, note := t.drawColumn(hasProse), r.cells[t.drawColumn(isMargin)]
+	if len(canariesIn(note)) == 0 {
+		note = t.newWord()
+	}
+	r.cells[header] = fmt.Sprintf("%.11s (%s)", r.cells[header], note)
+	return "has a note pasted into its " + header
+}
+
+func (t *table) move(r *row) string {
+	if t.kind == systems {
+		return ""
+	}
+	r.cells["Latitude"], r.cells["Longitude"] = t.newPoint()
+	return "moves"
+}
+
+// setApart does one of the things by which people say that a row is not like the others.
+func (t *table) setApart(r *row) string {
+	header := t.drawColumn(isMargin)
+	switch way := t.draw.IntN(5); {
+	case way == 0 && t.own.isWorkbook:
+		r.isHidden = true
+		return "is hidden"
+	case way == 1 && t.own.isWorkbook:
+		r.isRed = true
+		return "is red"
+	case way == 2 && t.own.isWorkbook:
+		r.comment = t.newWord()
+		return "has a comment"
+	case way%2 == 1 && t.public == byRule:
+		r.cells[ruleHeader] = covert
+		return "is " + covert
+	case header != "":
+		r.cells[header] = t.newWord()
+		return "has a remark under " + header
+	}
+	return "stays like the others"
+}
+
+// showAll takes back all that hides or sets apart, but for remarks.
+func (t *table) showAll() string {
+	t.own.hiddenSheet = ""
+	for i := range t.own.columns {
+		t.own.columns[i].isHidden = false
+	}
+	for i, r := range t.own.rows {
+		t.own.rows[i] = row{cells: r.cells}
+		if r.isRuledOut() && t.oneIn(2) {
+			r.cells[ruleHeader] = open
+		}
+	}
+	return "nothing is hidden or coloured any more"
+}
+
+func (t *table) sort() string {
+	rows := t.own.rows
+	t.draw.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+	return "the rows are sorted"
 }
 
 func (t *table) addColumn() string {
-	c := &privateColumn{header: t.takeHeader(), isEmpty: t.oneIn(4)}
-	t.private = append(t.private, c)
-	return fmt.Sprintf("the private column %s is new; it is empty: %v", c.header, c.isEmpty)
+	if len(t.spareHeaders) == 0 {
+		return ""
+	}
+	empty, alike := func() string { return "" }, func() string { return "seen" }
+	c := column{header: t.spareHeaders[0], meaning: unused, fill: pick(t.life, empty, empty, alike, t.newWord)}
+	t.spareHeaders = t.spareHeaders[1:]
+
+	t.own.columns = slices.Insert(t.own.columns, t.draw.IntN(len(t.own.columns)+1), c)
+	for _, r := range t.own.rows {
+		r.cells[c.header] = c.fill()
+	}
+	return "the column " + c.header + " is new"
 }
 
-func (t *table) editColumn() string {
-	c := pick(t.life, t.private...)
-	was := c.header
-
-	switch kind := t.draw.IntN(6); {
-	case c.isEmpty:
-		c.isEmpty = false
-		return "the private column " + was + " is filled"
-	case kind < 2 && len(t.spareHeaders) > 0:
-		return t.addColumn()
-	case kind == 2 && len(t.spareHeaders) > 0:
-		c.header = t.takeHeader()
-		return "the private column " + was + " is renamed " + c.header
-	case kind == 3 && len(t.private) > 1:
-		t.private = slices.DeleteFunc(t.private, func(other *privateColumn) bool { return other == c })
-		return "the private column " + was + " is lost"
-	case kind == 4 && t.textHeader != "Summary":
-		t.textHeader, t.isTextOpen = "Summary", true
-		return "the texts now stand under Summary"
-	case kind == 5 && t.textHeader != "":
-		t.textHeader, t.isTextOpen = "", true
-		return "the column of texts is lost"
+func (t *table) removeColumn() string {
+	header := t.drawColumn(isMargin)
+	if header == "" {
+		return ""
 	}
-	return ""
+	t.own.columns = slices.DeleteFunc(t.own.columns, func(c column) bool { return c.header == header })
+	return "the column " + header + " is removed"
+}
+
+func (t *table) hideMore() string {
+	at := slices.IndexFunc(t.own.columns, isMargin)
+	switch {
+	case !t.own.isWorkbook:
+		return ""
+	case at >= 0 && t.oneIn(2):
+		t.own.columns[at].isHidden = true
+		return "the column " + t.own.columns[at].header + " is hidden"
+	}
+	t.own.hiddenSheet = t.newWord()
+	return "a sheet is hidden"
+}
+
+// export copies the keeper's file for this step. A workbook may be saved as CSV, which shows what it hides, and the copy may have a slip.
+func (t *table) export() {
+	f := &file{columns: slices.Clone(t.own.columns), rows: slices.Clone(t.own.rows), isWorkbook: t.own.isWorkbook && !t.oneIn(4)}
+	for i, r := range f.rows {
+		f.rows[i].cells = maps.Clone(r.cells)
+		if !f.isWorkbook {
+			f.rows[i] = row{cells: f.rows[i].cells}
+		}
+	}
+	for i, c := range f.columns {
+		f.columns[i].isHidden = c.isHidden && f.isWorkbook
+	}
+	if f.isWorkbook {
+		f.hiddenSheet = t.own.hiddenSheet
+	}
+
+	t.brought = f
+	if t.hasRecords() && t.oneIn(4) {
+		t.tell("%s, in this file only: %s", t.kind, pick(t.life, t.cut, t.cut, t.shiftRow, t.shiftRow, t.shiftColumn, t.clearColumn, t.loseColumn)(f))
+	}
+}
+
+func (t *table) cut(f *file) string {
+	f.rows = f.rows[:2+t.draw.IntN(len(f.rows)-2)]
+	if !f.isWorkbook && t.oneIn(2) {
+		f.cutCells = 1 + t.draw.IntN(len(f.columns)-1)
+	}
+	for _, c := range f.columns[len(f.columns)-f.cutCells:] {
+		f.rows[len(f.rows)-1].cells[c.header] = ""
+	}
+	return fmt.Sprintf("it ends in line %d, which lacks %d cells", len(f.rows)+1, f.cutCells)
+}
+
+// shiftRow deletes one cell, so that those to its right move up to it.
+func (t *table) shiftRow(f *file) string {
+	at, from := t.draw.IntN(len(f.rows)), t.draw.IntN(len(f.columns))
+	cells, carried := f.rows[at].cells, ""
+	for _, c := range slices.Backward(f.columns[from:]) {
+		cells[c.header], carried = carried, cells[c.header]
+	}
+	return fmt.Sprintf("line %d is shifted left onto %s", at+2, f.columns[from].header)
+}
+
+// shiftColumn deletes one cell, so that those below it move up.
+func (t *table) shiftColumn(f *file) string {
+	header, from, carried := pick(t.life, f.columns...).header, t.draw.IntN(len(f.rows)), ""
+	for _, r := range slices.Backward(f.rows[from:]) {
+		r.cells[header], carried = carried, r.cells[header]
+	}
+	return fmt.Sprintf("%s is shifted up onto line %d", header, from+2)
+}
+
+func (t *table) clearColumn(f *file) string {
+	header := t.drawColumn(hasProse)
+	for _, r := range f.rows {
+		r.cells[header] = ""
+	}
+	return header + " is empty"
+}
+
+func (t *table) loseColumn(f *file) string {
+	at := t.draw.IntN(len(f.columns))
+	header := f.columns[at].header
+	f.columns = slices.Delete(f.columns, at, at+1)
+	return header + " is lost"
 }

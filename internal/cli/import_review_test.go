@@ -16,6 +16,7 @@ import (
 	"github.com/cityproof/cityproof/internal/cli"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/drafting/update"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 // These tests are about which files need a review, and about what a script does with one.
@@ -206,7 +207,8 @@ func TestATotalThatCountsAFileFollowsItsTicks(t *testing.T) {
 		lines = append(lines, fmt.Sprintf("Pole %d,52.4%02d,4.9,Checked", i, i))
 	}
 	write(t, ".", "places.csv", []byte(strings.Join(lines, "\n")))
-	record := regexp.MustCompile(`(?m)^units:.*\n`).ReplaceAllString(camerasWith("sites: places.csv"), "") + "\nunits: 12\n"
+	record := regexp.MustCompile(`(?m)^units:.*\n`).ReplaceAllString(towntest.Cameras(), "")
+	record = strings.Replace(record, "\nparties:", "\nsites: places.csv\nunits: 12\nparties:", 1)
 	reviewed(t, f.sign, "publish", write(t, ".", "cameras.yaml", []byte(record))).exit(t, 2, "1 marked row")
 	f.ask("show", "dep/1", "--json").exit(t, 0, `"units": 11`)
 }

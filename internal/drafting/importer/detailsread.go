@@ -178,6 +178,23 @@ func (d *Details) Following(moved map[*declarationv1.Site]*declarationv1.Site) *
 // Emptied returns the places of d without any column. d may be nil.
 func (d *Details) Emptied() *Details { return d.joined(&Details{}, nil) }
 
+// WithRowsFor returns d with an empty row for each of some sites that has none. d may be nil.
+func (d *Details) WithRowsFor(sites []*declarationv1.Site) *Details {
+	if d == nil {
+		return nil
+	}
+	out, has := &Details{heads: d.heads, rows: slices.Clone(d.rows), kinds: d.kinds}, map[placeKey]bool{}
+	for _, r := range d.rows {
+		has[r.place] = true
+	}
+	for _, site := range sites {
+		if place := keyOfPlace(site); !has[place] {
+			out.rows = append(out.rows, detailRow{place: place, cells: make([]string, len(d.heads))})
+		}
+	}
+	return out
+}
+
 // ChangedDetail is a cell that a place has now, and had not before. Value may be empty.
 type ChangedDetail struct {
 	Place, Head, Value string

@@ -55,6 +55,7 @@ type comparison struct {
 	arrivals    []*arrival
 	noes        noes
 	isUnseenRow map[importer.Line]bool // the rows that were left out, and have a record or a site
+	heldPlaces  map[oldPlace]bool      // see placesOf
 	isOnlyHeld  bool                   // see dropOnlyHeld
 	returning   map[*Record]bool       // see findReturning
 	margins     *margins               // see marginOf

@@ -113,7 +113,13 @@ func (c *comparison) noteDetails(p *pair, details *importer.Details, sites []*de
 	if earlier == nil && p.regainsDetails() {
 		earlier = details.Emptied()
 	}
-	p.details = slices.Concat(details.Since(earlier), c.droppedDetails(p, details, earlier))
+	published := slices.Clone(p.sites) // Such a place may have no row in the earlier details.
+	for _, m := range c.moves {
+		if m.new != nil && m.new.of == p && m.old != nil && m.old.of == p && m.old.at >= 0 && !m.isMade {
+			published = append(published, m.after())
+		}
+	}
+	p.details = slices.Concat(details.Since(earlier.WithRowsFor(published)), c.droppedDetails(p, details, earlier))
 	return nil
 }
 
@@ -135,7 +141,11 @@ func (c *comparison) droppedDetails(p *pair, details, earlier *importer.Details)
 
 	cellsAt := earlier.Finder()
 	for _, s := range p.new {
-		for _, was := range cellsAt(s.place.Site) {
+		cells := cellsAt(s.place.Site)
+		if old := s.other; cells == nil && old != nil && old.of == p && old.at >= 0 { // The record may name the place otherwise.
+			cells = cellsAt(p.sites[old.at])
+		}
+		for _, was := range cells {
 			if col, isDropped := columns[was.Head]; isDropped && (col < 0 || c.in.Table.Rows[s.place.Row-1].Cell(col) == "") {
 				dropped = append(dropped, importer.ChangedDetail{Place: siteName(s.place.Site), Head: was.Head, Old: was.Value, Row: s.place.Row})
 			}

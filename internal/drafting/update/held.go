@@ -76,8 +76,27 @@ func (c *comparison) without(lines map[importer.Line]bool) (*comparison, error) 
 	opt, log := c.given.opt, c.given.log
 	opt.Held, log.Attachment = lines, c.attachment
 	without := newComparison(log)
-	without.revisions = c.revisions
+	without.revisions, without.heldPlaces = c.revisions, c.placesOf(lines)
 	return without, without.run(c.in, opt, c.given.memory)
+}
+
+// oldPlace names one of the rows that a list was last made from.
+type oldPlace struct {
+	record string
+	index  int
+}
+
+// placesOf returns the published places that the rows in some lines change. While such a row is held, no other row may take its place.
+func (c *comparison) placesOf(lines map[importer.Line]bool) map[oldPlace]bool {
+	places := map[oldPlace]bool{}
+	for _, p := range c.pairs {
+		for i, s := range p.old {
+			if row := s.other; row != nil && row.place != nil && lines[importer.Line{Sheet: row.place.Sheet, Number: row.place.Line}] {
+				places[oldPlace{p.record.Key(), i}] = true
+			}
+		}
+	}
+	return places
 }
 
 // offeredCells counts the cells that would be published only as words, which their records are offered.

@@ -37,7 +37,7 @@ func (c *comparison) compareLists() error {
 	if err := c.marking.maskRows(); err != nil {
 		return err
 	}
-	var old, new []*spot
+	var old, new, held []*spot
 	for _, p := range c.pairs {
 		if !p.isCompared() {
 			c.noteUncompared(p)
@@ -46,6 +46,11 @@ func (c *comparison) compareLists() error {
 		if p.candidate != nil {
 			if err := c.load(p); err != nil {
 				return err
+			}
+		}
+		for i, s := range p.old {
+			if c.heldPlaces[oldPlace{p.record.Key(), i}] {
+				s.other, held = s, append(held, s) // So it finds no partner.
 			}
 		}
 		joinRows(p)
@@ -63,6 +68,9 @@ func (c *comparison) compareLists() error {
 		if p.isCompared() {
 			joinPlaces(p.spare, slices.DeleteFunc(slices.Clone(p.new), func(s *spot) bool { return s.other == nil && s.isInRecord() }))
 		}
+	}
+	for _, s := range held {
+		s.other = nil
 	}
 	c.marking.maskPairedRows(new)
 	c.Rows = slices.Grow(c.Rows, len(unjoined(new))) // A row is large, and a first import has one for each place.

@@ -378,5 +378,7 @@ left_out:
   GET /map.pmtiles: &streets It passes on the operator's street map, and the pilot has none.
   GET /tiles/{z}/{x}/{y}: *streets
   GET /columns/places: It sends what the page before has worked out, in the way of GET /drafts/{name}/places.
+  POST /ticks: It saves one form in the officer's cache, and reads no record.
+  POST /update/forget: It deletes one file from the officer's cache.
   POST /close: It ends the desk.
   /: It says that there is no such page.

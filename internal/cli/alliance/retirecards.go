@@ -27,7 +27,9 @@ func (s *signing) misusedFlag(cmd *cobra.Command) {
 // retirement with a key that stays, that key signs the cards of the retired ones anew, unless she says no.
 // It comes last and never fails, so that nothing holds up the end of a stolen key.
 func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Member, p *membership.Paper, signers []*signingkey.Key) {
+	const retiresNone = "no officer's key is retired"
 	if m == nil {
+		a.NoEffect("misused", retiresNone)
 		return
 	}
 	if p.What.GetKind() == act.Move {
@@ -35,6 +37,7 @@ func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Membe
 	}
 	retired := membership.RetiredKeys(m.Entry, p.What.GetMember())
 	if p.What.GetKind() != act.Change || len(retired) == 0 {
+		a.NoEffect("misused", retiresNone)
 		return
 	}
 

@@ -58,12 +58,6 @@ const (
 	maxName   = 20 // of a kind or a day
 )
 
-// Of returns Entry.Of for a place in a table or a draft, such as "line 4".
-func Of(file, place string) string {
-	clip := func(text string) string { return strings.ToValidUTF8(text[:min(len(text), MaxOf/2-1)], "") }
-	return clip(file) + ", " + clip(place)
-}
-
 // IsEmpty reports whether the entry only deletes another.
 func (e Entry) IsEmpty() bool { return e.Kind == "" }
 

@@ -51,21 +51,21 @@ func TestThePlacesOfAFileAreReviewedBesideTheirMargins(t *testing.T) {
 	}
 }
 
-func TestAQuestionAboutTheEncodingLetsNoGuessAddAColumn(t *testing.T) {
+func TestAColumnThatAFileOfPlacesGainsIsReviewedInAnyEncoding(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
-	o := startDesk(t, false)
-	o.draftCameras()
-	o.bringPlaces(refuge).press("Continue")
+	for _, cafe := range []string{"Café", "Caf\xe9"} {
+		o := startDesk(t, false)
+		o.draftCameras()
+		o.bringPlaces(refuge).press("Continue")
 
-	b := o.bringPlaces("Location,Latitude,Longitude,Address\nRefuge,52.3611,4.8811,1 Elm Close\nCaf\xe9,52.3711,4.8813,2 Oak Road\n")
-	for range 3 {
-		if strings.HasSuffix(b.url.Path, "/columns") {
-			b.press("Continue")
+		b := o.bringPlaces("Location,Latitude,Longitude,Address\nRefuge,52.3611,4.8811,1 Elm Close\n" + cafe + ",52.3711,4.8813,2 Oak Road\n")
+		for range 3 {
+			if strings.HasSuffix(b.url.Path, "/columns") {
+				b.press("Continue")
+			}
 		}
-	}
-	if saved := o.saved("station-square-cameras.yaml"); !strings.Contains(saved, "Café") || strings.Contains(saved, "Oak Road") {
-		t.Errorf("want the new place without its address:\n%s", saved)
+		o.visit("drafts/station-square-cameras/check").shows("1 Elm Close", "2 Oak Road").isTicked("Refuge", "Café")
 	}
 }
 

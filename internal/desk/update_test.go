@@ -239,7 +239,7 @@ func TestDeskShowsHiddenRowsBeforeTheyAreSigned(t *testing.T) {
 	must(t, book.SetRowVisible("Sheet1", 4, false))
 	saved, err := book.WriteToBuffer()
 	must(t, err)
-	b := o.upload("register.xlsx", saved.String()).shows(say("desk.ask.hidden")).press("Continue")
+	b := o.upload("register.xlsx", saved.String())
 	b.shows(say("update.same"), "Left out: hidden (1)").lacks(say("update.missing"))
 	b.press(say("update.columns")).choose("Parts of the file are hidden", "Yes, use").press("Continue")
 	b.counts("Changed1Unchanged2").shows(say("update.hidden"), "700 days", "Hidden rows that are used (1)")

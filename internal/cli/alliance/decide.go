@@ -126,8 +126,14 @@ func decide(ctx context.Context, a *app.App, s *signing, in *remote.Registry, pa
 		return err
 	}
 
+	retiresKey := false
 	for _, p := range papers {
-		sayFateOfCards(ctx, a, s, in.Member(p.What.GetMember().GetId()), p, keys)
+		m := in.Member(p.What.GetMember().GetId())
+		retiresKey = retiresKey || len(retiredBy(p, m)) > 0
+		sayFateOfCards(ctx, a, s, m, p, keys)
+	}
+	if !retiresKey {
+		a.NoEffect("misused", "no officer's key is retired")
 	}
 	return nil
 }

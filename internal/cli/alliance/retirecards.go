@@ -27,17 +27,14 @@ func (s *signing) misusedFlag(cmd *cobra.Command) {
 // retirement with a key that stays, that key signs the cards of the retired ones anew, unless she says no.
 // It comes last and never fails, so that nothing holds up the end of a stolen key.
 func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Member, p *membership.Paper, signers []*signingkey.Key) {
-	const retiresNone = "no officer's key is retired"
 	if m == nil {
-		a.NoEffect("misused", retiresNone)
 		return
 	}
 	if p.What.GetKind() == act.Move {
 		a.Note("%s", term.Hang("note: ", "if the new log has another folder or server, its operator takes the city's cards and stop list along: see cityproof-node help backups#cards-and-the-stop-list.", a.Width()))
 	}
-	retired := membership.RetiredKeys(m.Entry, p.What.GetMember())
-	if p.What.GetKind() != act.Change || len(retired) == 0 {
-		a.NoEffect("misused", retiresNone)
+	retired := retiredBy(p, m)
+	if len(retired) == 0 {
 		return
 	}
 
@@ -55,6 +52,14 @@ func sayFateOfCards(ctx context.Context, a *app.App, s *signing, m *roster.Membe
 		}
 	}
 	a.Note("%s", term.Hang("note: ", connect.CardsOfRetiredKey, a.Width()))
+}
+
+// retiredBy returns the officers' keys that an act takes from a member, which may be nil.
+func retiredBy(p *membership.Paper, m *roster.Member) []ed25519.PublicKey {
+	if m == nil || p.What.GetKind() != act.Change {
+		return nil
+	}
+	return membership.RetiredKeys(m.Entry, p.What.GetMember())
 }
 
 // offerCards reports whether no card that only the retired keys have signed is left.

@@ -154,7 +154,7 @@ func (im *importing) stop(a *app.App, cause error) error {
 // isDiscreet reports whether a job updates from a file that is known to be a working file. Its log may be public.
 func (im *importing) isDiscreet() bool {
 	isJob := im.update.isOn && !im.HasPerson && !im.update.dryRun
-	return isJob && im.Table() != nil && im.IsDecided() && im.In.Margins().WhyWorking(false) != ""
+	return isJob && im.Table() != nil && im.IsDecided() && im.IsWorkingFile()
 }
 
 // stopDiscreetly ends such a job at cells with two readings, and quotes none of them.

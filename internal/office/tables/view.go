@@ -41,6 +41,9 @@ func (s *Sheet) Format() string { return s.In.Format }
 // IsRegister reports whether the file is that of a known register, whose mapping is shipped.
 func (s *Sheet) IsRegister() bool { return s.In.IsRegister() }
 
+// IsWorkingFile reports whether the file needs a review, whatever the table's earlier files had.
+func (s *Sheet) IsWorkingFile() bool { return s.In.Margins().WhyWorking(false) != "" }
+
 // Ambiguities lists the places at which two readings fit.
 func (s *Sheet) Ambiguities() []mapping.Question { return slices.Clone(s.In.Questions) }
 

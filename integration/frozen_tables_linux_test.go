@@ -139,7 +139,7 @@ func tablesGoOn(n *thawed) {
 		page := textOf(shown.doc)
 		if !strings.Contains(page, "This file changes nothing") {
 			contains(t, page, "in your file Different from the record 1 Unchanged 0 Original text that your records lack",
-				"Allotments · line 2 Categories of individuals : now Tenants Publish this original text too")
+				"Allotments line 2 Categories of individuals Tenants Publish this original text too")
 		}
 		if strings.Contains(page, adoptionWarning) || strings.Contains(page, "Secret drawer") {
 			t.Errorf("the desk adopts the table twice, or offers a column that was left out:\n%s", page)

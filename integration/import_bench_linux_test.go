@@ -16,6 +16,9 @@ import (
 // wholeFile is the mapping of a table that a script may publish although it leaves columns out.
 const wholeFile = "public: file\n"
 
+// allRows is a mapping that the last release reads too.
+const allRows = "public: yes\n"
+
 // importedTable is an invented table for the real command.
 type importedTable struct {
 	name  string
@@ -117,10 +120,10 @@ func (c importedTable) updateByTurns(b *testing.B, programs [2]string, rows, era
 	if erasedNames > 0 {
 		eraseNames(b, m, signing, erasedNames)
 	}
-	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(wholeFile), 0o600))
+	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(allRows), 0o600))
 	update := append([]string{"import", "table", "rows", "--mapping", "public.yaml", "--update"}, c.args...)
 	c.write(b, m.a.file("rows"), rows)
-	m.must(0, cityproof, slices.Concat(update, signing)...)
+	m.must(0, programs[0], slices.Concat(update, signing)...) // Both programs read its card.
 	added := 1 + rows/10
 	c.write(b, m.a.file("rows"), rows+added)
 	var used [2]float64

@@ -40,7 +40,7 @@ func measurePublishing(b *testing.B, programs string, rows int) (command, node t
 	defer m.stop()
 	repeatRow("Name,Status,Purpose,Vendor", "In use,Letting plots,Oak Ltd")(b, m.a.file("rows.csv"), rows)
 	noError(b, os.WriteFile(m.a.file("cityproof.yaml"), []byte("city: "+city+"\nlanguage: en\ncountry: NL\naccountable: The city\n"), 0o600))
-	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(wholeFile), 0o600))
+	noError(b, os.WriteFile(m.a.file("public.yaml"), []byte(allRows), 0o600))
 	m.must(0, cityproof, "import", "table", "rows.csv", "--mapping", "public.yaml")
 
 	awaitRest(b, m.process().Pid)

@@ -32,6 +32,8 @@ files:
     units: 2
     sites: cameras.csv
     withheld: {field_path: deployment.units, reason: security}
+  town/cameras.mapping.yaml: |
+    public: file
   town/harbour.yaml: |
     deployment: harbour
     name: Cameras in the harbour

@@ -214,7 +214,7 @@ func (o *Office) dropMargins(p *Part) error {
 	for id, rows := range byRun {
 		run, folder, err := readRun(id, p.Folder, o.Home)
 		if err != nil || len(run.Margins) == 0 {
-			continue // An earlier run has signed all, and somebody has removed that file since.
+			continue // The file may be gone once all its rows are signed.
 		}
 		for _, row := range rows {
 			run.DropMargins(row)

@@ -12,12 +12,7 @@ import (
 
 // settleMissing says of each missing row whether its record follows it, and whether somebody has kept that before.
 func (c *comparison) settleMissing() error {
-	pairOf, moveOf := map[string]*pair{}, map[string]*move{}
-	for _, p := range c.pairs {
-		if p.candidate != nil {
-			pairOf[p.record.Key()] = p
-		}
-	}
+	pairOf, moveOf := c.pairsByRecord(), map[string]*move{}
 	for _, m := range c.moves {
 		moveOf[m.key] = m
 	}
@@ -44,6 +39,17 @@ func (c *comparison) settleMissing() error {
 		}
 	}
 	return nil
+}
+
+// pairsByRecord returns the pairs that have a record, by its key.
+func (c *comparison) pairsByRecord() map[string]*pair {
+	pairOf := map[string]*pair{}
+	for _, p := range c.pairs {
+		if p.candidate != nil {
+			pairOf[p.record.Key()] = p
+		}
+	}
+	return pairOf
 }
 
 // isCorrected reports whether somebody has corrected or completed what a missing row would withdraw. p is nil for an

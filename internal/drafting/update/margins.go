@@ -153,7 +153,8 @@ func (c *comparison) noteReview(out *Outcome, choices Choices) {
 	if !choices.ReviewsLater {
 		return
 	}
-	if c.noteMarks(out); !c.fileMargins().Exist() {
+	c.noteMarks(out)
+	if !c.fileMargins().Exist() {
 		return
 	}
 

@@ -276,7 +276,8 @@ func (v *reviewer) cellOfFile(col int, text string) ReviewedCell {
 
 func (v *reviewer) addPlace(row Row) {
 	moves, isUnread := v.moves[row.Key], v.moves[row.Key] != nil || row.FollowsList
-	if delete(v.moves, row.Key); !isUnread { // A row with several points stands once.
+	delete(v.moves, row.Key) // A row with several points stands once.
+	if !isUnread {
 		return
 	}
 
@@ -327,12 +328,7 @@ func (v *reviewer) detailsThatGo(m *move) []declaration.Cell {
 
 // addOffers adds the words that records would gain. Those of a list are the cells of its places.
 func (v *reviewer) addOffers() {
-	pairOf := map[string]*pair{}
-	for _, p := range v.pairs {
-		if p.candidate != nil {
-			pairOf[p.record.Key()] = p
-		}
-	}
+	pairOf := v.pairsByRecord()
 	for _, row := range v.Offers {
 		var offered []value
 		for _, c := range row.Cells {

@@ -198,7 +198,8 @@ func (s *Saved) addPlaces(review *Review, v *valueLister, row *savedRow) error {
 		if out.HasTick = is.sites[name] != nil; !out.HasTick {
 			out.State = Missing
 		}
-		if out.take(margins[name]); out.Cells != nil {
+		out.take(margins[name])
+		if out.Cells != nil {
 			review.add(out)
 		}
 	}

@@ -103,12 +103,12 @@ func testT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {
 		return code == 410
 	}
 	early := filepath.Join(a.dir, "early")
-	m.must(0, cityproofNode, "backup", early, "--config", m.config())
+	m.saveAsEarlierRelease(early)
 	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "legal_duty", "--authority", "The city", "--reason", "It had to go.",
 		"--node", m.url, "--key", m.file("officer.key"), "--yes", "--root", a.root, "--dir", a.dir)
 	until(t, "the attachment is erased", gone)
 	backup := filepath.Join(a.dir, "backup")
-	m.must(0, cityproofNode, "backup", backup, "--config", m.config())
+	m.saveAsEarlierRelease(backup)
 	m.declare(0, patience)
 	m.killFinal()
 	m.loses("data")

@@ -221,7 +221,9 @@ func TestFailedWriteInALoneRestoreAfterALoss(t *testing.T) {
 	p.publish(n, p.write("names.yaml", notice("Report on names.")))
 	erased, err := office.ReadReceipt(filepath.Join(p.dir, "names.receipt"))
 	noError(t, err)
+	n.stop()
 	p.backup("saved")
+	n = p.start(true)
 	keepsFiles(t, filepath.Join(p.dir, "saved"))
 	p.must(0, cityproof, "erase", "not/2", "--ground", "personal_data", "--authority", "The town", "--reason", "A name.",
 		"--key", p.key, "--yes", "--node", n.http, "--trust", p.trust)

@@ -88,7 +88,6 @@ func TestFirstReleasesMemberGoesOnAlone(t *testing.T) {
 	m.must(0, cityproof, "verify", "--trust", trust, m.file("zoo.receipt"), m.file("library.receipt"))
 	out = m.must(3, cityproof, "verify", "--root", m.file("node/root.json"), m.file("library.receipt"))
 	wantWords(t, out, "no longer believed", "--trust")
-	m.must(0, cityproofNode, "backup", m.file("backup"), "--config", m.config())
 	m.stop()
 	for name, before := range untouched {
 		if sumOf(t, m.file("node/"+name)) != before {

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // cardedID is a lone city whose cards have every list of layout 1. frozen_cards_linux_test.go checks them.
@@ -185,8 +187,24 @@ func playCarded(t *testing.T, a *alliance) *member {
 	c.write("boats.mapping.yaml", "table: boats\n"+robotsMapping)
 	c.must(0, "cityproof import table boats.xlsx --mapping boats.mapping.yaml --out boats")
 
-	c.must(0, "cityproof-node backup saved --config node/node.yaml")
+	freezeBackup(t, m)
 	return m
+}
+
+// freezeBackup leaves a lone node's backup in its folder "saved". Since 0.10.0 that has a sheet. The node is frozen
+// without the setting, so that no test changes the backup.
+func freezeBackup(t *testing.T, m *member) {
+	saved, sheet := m.file("saved"), m.file("sheet.txt")
+	if _, code := m.a.on(m.machine, cityproofNode, "backup", saved, "--config", m.config()); code == 0 {
+		return
+	}
+
+	m.must(0, cityproofNode, "set-backup", saved, "--dir", m.file("node"), "--sheet", sheet)
+	noError(t, config.Edit(m.config(), map[string]any{"backup.folder": "../saved"}))
+	noError(t, os.WriteFile(sheet, bytes.ReplaceAll(read(t, sheet), []byte(m.dir+"/"), nil), 0o600))
+	m.stop() // It saves everything once more.
+	noError(t, config.Edit(m.config(), map[string]any{"backup": nil}))
+	m.start()
 }
 
 // playPilotsCards gives a city in a pilot two of those tables.

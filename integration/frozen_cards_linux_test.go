@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/cityproof/cityproof/internal/cli/operate"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
@@ -81,12 +82,31 @@ func cardsHold(t *testing.T, dir string) {
 		for _, lost := range []string{"node/data", "node/data-tray", inFolder} {
 			noError(t, os.RemoveAll(o.file(lost)))
 		}
-		o.operate("restore", o.file("saved"))
+		if _, err := os.Stat(o.file("sheet.txt")); err == nil {
+			o.refillFromSheet()
+		} else {
+			o.operate("restore", o.file("saved"))
+		}
 		o.start().inEmptyFolder().keepsAllOut()
 	})
 	t.Run("from a pilot's backup", func(t *testing.T) { pilotsCardsHold(thawNode(t, dir, savedID)) })
 	t.Run("in the files of runs", func(t *testing.T) { runsHold(thawCarded(t, dir).start()) })
 	t.Run("after erasures", func(t *testing.T) { erasuresHold(loneOffice(thawNode(t, dir, heldID)).start()) })
+}
+
+// refillFromSheet gives the node the tray of a restore, and lets it take its data from the backup. So it keeps the
+// trust.json that its officer knows.
+func (o *cardedOffice) refillFromSheet() {
+	var out bytes.Buffer
+	args := []string{"restore", o.file("saved"), "--dir", o.file("restored"), "--sheet", o.file("sheet.txt")}
+	if code := operate.Main(o.t.Context(), o.app(&out), args); code != 0 {
+		o.t.Fatalf("cityproof-node restore: exit code %d\n%s", code, &out)
+	}
+
+	restored, err := config.LoadFile(o.file("restored/node.yaml"))
+	noError(o.t, err)
+	noError(o.t, os.Rename(restored.Members[0].Tray, o.file("node/data-tray")))
+	noError(o.t, config.Edit(o.config(), map[string]any{"backup.folder": restored.Backup.Folder, "backup.recipient": restored.Backup.Recipient}))
 }
 
 func pilotsCardsHold(n *thawed) {

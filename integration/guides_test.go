@@ -34,7 +34,7 @@ var notRun = map[string]int{
 	"docs/sso.md":               1, // The test of single sign-on starts both programs with these flags.
 	"docs/pilot.md":             1, // TestAPublicPilotOutlivesItsServer and .ci/systems run these commands.
 	"README.md":                 1,
-	"docs/backups.md":           2, // One needs the package, and the other the program age.
+	"docs/backups.md":           1, // It needs the program age.
 	"docs/copies.md":            1,
 	"docs/high-availability.md": 2,
 	"docs/hosting.md":           4,

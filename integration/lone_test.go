@@ -67,7 +67,7 @@ func (m *member) pledge(name, target string) string {
 			m.a.t.Fatal(err)
 		}
 	}
-	m.loneCommand("publish", name+".yaml")
+	m.loneCommand("publish", m.a.file(name+".yaml"))
 	return fmt.Sprintf("/attachments/%x", sha256.Sum256([]byte(name)))
 }
 

@@ -17,8 +17,6 @@ func TestSecondNodeOnTheSameDataIsRefused(t *testing.T) {
 	n := p.start(true)
 	p.refused([]string{"is this node running already?"}, "run", "--config", p.config)
 	p.refused([]string{"in use"}, "fsck", "--config", p.config)
-	// A backup asks the running node for its copy, of a log without entries too.
-	p.must(0, cityproofNode, "backup", filepath.Join(p.dir, "backup"), "--config", p.config)
 	p.publishSensors(n) // the first one is none the worse
 }
 
@@ -113,7 +111,7 @@ func TestT44DamagedDatabaseIsRefused(t *testing.T) {
 	p.refused([]string{data}, "fsck", "--config", p.config)
 }
 
-func TestBackupAndRestore(t *testing.T) {
+func TestBackupOfAnEarlierReleaseRestoresTheData(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	p := newPlace(t)
@@ -121,12 +119,7 @@ func TestBackupAndRestore(t *testing.T) {
 	first := p.publishSensors(n)
 	n.stop()
 	backup, data := filepath.Join(p.dir, "backup"), filepath.Join(p.nodeDir, "data")
-	p.must(0, cityproofNode, "backup", backup, "--config", p.config)
-	for _, secret := range []string{"keys", "state"} {
-		if _, err := os.Stat(filepath.Join(backup, secret)); err == nil {
-			t.Errorf("the backup holds %s", secret)
-		}
-	}
+	p.backup(backup)
 	p.refused([]string{"is not empty"}, "restore", backup, "--config", p.config)
 
 	// Lost and put back, the log goes on.

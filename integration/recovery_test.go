@@ -311,8 +311,7 @@ func TestI2OldBackupIsFilledUp(t *testing.T) { inMemory(t, testI2OldBackupIsFill
 func testI2OldBackupIsFilledUp(t *testing.T) {
 	a := newAlliance(t, 4)
 	m, backup := a.all[1], a.file("backup")
-	a.all[0].must(0, cityproofNode, "backup", a.file("registry-backup"), "--city", "registry", "--config", a.all[0].config())
-	m.must(0, cityproofNode, "backup", backup, "--config", m.config())
+	m.saveAsEarlierRelease(backup)
 	old := m.declare(0, patience)
 	for _, lost := range [][]string{{"data"}, {"data", "state"}} {
 		before := m.killFinal()

@@ -20,7 +20,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// saveLogs writes the logs of a running pilot into a folder, as its own backup does, but at a moment that the test chooses.
+// saveLogs writes the logs of a running pilot into a folder, as the command backup did up to 0.8.0.
 func saveLogs(t testing.TB, on machine, configFile, dir string, now func() time.Time) error {
 	t.Helper()
 	cfg, err := config.LoadFile(configFile)
@@ -216,7 +216,9 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 	}
 	p.publish(n, p.write("bridges.yaml", notice("Report on bridges.")))
 	p.publish(n, p.write("names.yaml", notice("Report on names.")))
+	n.stop()
 	p.backup("saved")
+	n = p.start(true)
 	as(reader, 0, "complaint", "send", city+"/not/1", "--text", "No sign.", "--out", "my.ticket")
 	colleague := laptop(t)
 	as(colleague, 0, "erase", "not/2", "--ground", "personal_data", "--authority", "The town", "--reason", "A name.", "--key", p.key, "--yes")

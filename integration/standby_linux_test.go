@@ -1,50 +1,35 @@
 package integration_test
 
 import (
-	"bufio"
-	"io"
-	"net"
-	"net/http"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
 )
 
-// The writer changes by itself, so a backup job must work on every machine.
-func TestBackupOfAStandbyRestoresTheLog(t *testing.T) {
+func TestWhicheverMachineWritesKeepsTheOneBackup(t *testing.T) {
 	t.Parallel()
 	e, m := startEngines(t, noStandby), lone(t)
 	m.moveInto(e)
+	contains(t, m.setBackup(), "Only the writer saves")
 	m.loneOfficer(1).declare(3)
-	files := []string{m.pledge("first", "open_data")}
-	before := m.served(files...)
+	m.awaitGoodBackup()
 	standby := m.another("standby")
 	standby.launch()
 	standby.says("another machine is the writer")
-	standby.servesAs(before, files...)
-	standby.must(0, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config())
 
-	m.loneOfficer(5).declare(1)
-	before = m.served(files...)
-	standby.servesAs(before, files...)
 	m.stop()
-	e.primary.Crash()
-	standby.says("it can't follow its store")
-	contains(t, standby.must(1, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config()), "its copy may be old")
+	standby.adopt()
+	standby.awaitReady()
+	standby.pledge("second", "open_data")
 	standby.stop()
-	standby.must(0, cityproofNode, "backup", m.a.file("backup"), "--config", standby.config())
-	m.loses("data")
-	m.must(0, cityproofNode, "restore", m.a.file("backup"), "--config", m.config())
-	m.configure(func(text string) string { return strings.TrimSuffix(text, e.settings) })
-	m.must(0, cityproofNode, "adopt", "--config", m.config(), "--yes-the-other-copy-is-destroyed")
+	e.primary.Crash()
+
+	m.loses("")
+	contains(t, unwrap(m.restore(0)), "lacks store")
 	m.start()
-	m.servesAs(before, files...)
-	m.loneOfficer(10).declare(1)
+	contains(t, m.must(0, cityproof, "show", "com/1", "--node", m.url, "--trust", m.file("node/trust.json")), "The second words")
+	m.must(0, cityproof, "audit", m.url, "--trust", m.file("node/trust.json"))
 }
 
 func TestOperatorHearsOfADatabaseWithoutAStandby(t *testing.T) {
@@ -106,61 +91,4 @@ func TestAllianceBringsBackALogThatLostItsStoreAndWriter(t *testing.T) {
 	a.must(0, "alliance", "submit", a.root)
 	standby.moveInto(startEngines(t, noStandby))
 	m.same(before, old)
-}
-
-// stallBackup begins a backup that lasts until the test ends, or the result is closed.
-func (m *member) stallBackup() io.Closer {
-	t := m.a.t
-	c, err := net.Dial("unix", m.file("node/state/control.sock"))
-	noError(t, err)
-	t.Cleanup(func() { _ = c.Close() })
-	_, err = io.WriteString(c, "POST /checkpoint HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer "+string(read(t, m.file("node/state/control.secret")))+"\r\n\r\n")
-	noError(t, err)
-	status, err := bufio.NewReader(c).ReadString('\n')
-	noError(t, err)
-	contains(t, status, "200 OK")
-	return c
-}
-
-// An erasure can't be purged from the disk while a backup runs.
-func TestStalledBackupStopsNeitherWriterNorStandby(t *testing.T) {
-	t.Parallel()
-	e, m := startEngines(t, noStandby), lone(t)
-	m.moveInto(e)
-	file := "/log" + m.pledge("secret", "open_data")
-	standby := m.another("standby")
-	standby.launch()
-	standby.says("another machine is the writer")
-	m.stallBackup()
-	standby.stallBackup()
-	m.erase("com/1")
-	standby.answers(file, http.StatusGone)
-	time.Sleep(2 * time.Second) // The writer tries the purge every second.
-	m.loneOfficer(10).declare(1)
-	m.stop()
-	standby.adopt()
-	standby.awaitReady()
-	standby.loneOfficer(20).declare(1)
-}
-
-func TestErasureDuringABackupIsPurgedAfterIt(t *testing.T) {
-	testenv.Variant(t)
-	t.Parallel()
-	m := lone(t)
-	m.pledge("secret", "open_data")
-	onDisk := func() bool {
-		files, err := filepath.Glob(m.file("node/data/pebble/*"))
-		noError(t, err)
-		return slices.ContainsFunc(files, func(file string) bool {
-			b, _ := os.ReadFile(file) // The database may have deleted it.
-			return strings.Contains(string(b), "The secret words")
-		})
-	}
-	backup := m.stallBackup()
-	m.erase("com/1")
-	if !onDisk() {
-		t.Fatal("the backup has not held up the purge")
-	}
-	noError(t, backup.Close())
-	until(t, "the text has left the disk", func() bool { return !onDisk() })
 }

@@ -90,6 +90,6 @@ var mutants = []mutant{
 		[]edit{{"{\"compare\", func() error { return s.holds(s.last) }},", "{\"compare\", func() error { return nil }},"}}, []string{signingkey, ledger}, "I2"},
 
 	// Erasing.
-	{"erasures do not wait for a backup", "internal/ledger/pebbledb/purge.go",
-		[]edit{{"d.purgeHolds > 0 || ", ""}}, []string{bodystore}, "Erase"},
+	{"erasures do not wait for a reader", "internal/ledger/pebbledb/purge.go",
+		[]edit{{"d.pebble.Metrics().Snapshots.Count > 0", "false"}}, []string{bodystore}, "Erase"},
 }

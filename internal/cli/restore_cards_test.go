@@ -19,7 +19,7 @@ import (
 	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
-func TestLoneBackupHasTheCardsAndTheStopList(t *testing.T) {
+func TestBackupOfAnEarlierReleaseHasTheCardsAndTheStopList(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
 	dir := t.TempDir()
@@ -59,7 +59,7 @@ func TestLoneBackupHasTheCardsAndTheStopList(t *testing.T) {
 	}
 
 	inNewFolder("an empty tray", func(*testing.T, *office.Office) {})
-	operator("backup", backup).exit(t, 0)
+	towntest.SaveAsEarlierRelease(t, made.Config, backup)
 	restore().exit(t, 0)
 
 	cameras := &card.Card{Table: "cameras"}
@@ -68,26 +68,23 @@ func TestLoneBackupHasTheCardsAndTheStopList(t *testing.T) {
 		must(t, o.ExchangeStopList(t.Context(), words).Unshared)
 		must(t, o.SaveCard(t.Context(), cameras))
 	})
-	operator("backup", backup).exit(t, 0)
+	towntest.SaveAsEarlierRelease(t, made.Config, backup)
 	inNewFolder("later decisions", func(t *testing.T, o *office.Office) { must(t, o.SaveCard(t.Context(), cameras)) })
 	restore().exit(t, 0)
 	inNewFolder("a tray that outlives the data stays", finds(2, true))
 
-	operator("backup", backup).exit(t, 0)
+	towntest.SaveAsEarlierRelease(t, made.Config, backup)
 	id := card.IDOf(towntest.City, "cameras")
-	must(t, os.WriteFile(cardfile.InTray(tray, towntest.City).File(id), []byte("damaged"), 0o600))
-	operator("backup", backup).exit(t, 1, "the data are saved", string(id))
 	must(t, os.RemoveAll(tray))
-	operator("backup", backup).exit(t, 0)
 	restore().exit(t, 0)
-	inNewFolder("neither damage nor a lost tray has reached the backup", finds(2, false))
+	inNewFolder("a lost tray comes back", finds(2, false))
 
 	must(t, os.RemoveAll(tray))
 	restore("--after-loss").exit(t, 0, "decided about tables")
 	inNewFolder("the log has a new name", finds(2, false))
 
+	towntest.SaveAsEarlierRelease(t, made.Config, backup)
 	must(t, os.RemoveAll(tray))
-	operator("backup", backup).exit(t, 0)
 	must(t, os.Truncate(cardfile.InTray(filepath.Join(backup, "tray"), towntest.City).File(id), 100))
 	restore().exit(t, 0, "warning", "damaged")
 	inNewFolder("a card that is damaged in the backup is not taken for missing", func(t *testing.T, o *office.Office) {

@@ -58,7 +58,7 @@ func TestRestoreLeavesOutWhatWasErasedSince(t *testing.T) {
 		c.declare(camerasWith("attachments: [letter.txt]"))
 		servesLetter(t, true)
 	})
-	operator("backup", backup).exit(t, 0)
+	towntest.SaveAsEarlierRelease(t, made.Config, backup)
 	if got := restore(); got.code != 0 || got.err != "" {
 		t.Errorf("a backup that lacks nothing: %+v, want no warning", got)
 	}
@@ -119,7 +119,7 @@ func (c *lossyTown) running(name string, f func(*testing.T)) {
 
 // loses backs the log up, runs f, and restores that backup.
 func (c *lossyTown) loses(f func(*testing.T)) ran {
-	c.operator("backup", c.backup).exit(c.parent, 0)
+	towntest.SaveAsEarlierRelease(c.parent, c.made.Config, c.backup)
 	c.running("lost", f)
 	must(c.parent, os.RemoveAll(c.data))
 	return c.operator("restore", c.backup, "--after-loss")

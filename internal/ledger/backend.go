@@ -140,7 +140,7 @@ func (l *Ledger) Flush(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return l.eraseBesideBackup(ctx)
+	return l.eraseBesideReaders(ctx)
 }
 
 // Swapped returns the last signed note that the backend has confirmed to this process, or nil.

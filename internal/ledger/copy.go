@@ -98,7 +98,7 @@ func (c *Copy) Follow(ctx context.Context, from Source, head checkpoint.Checkpoi
 		}
 		l.published.Store(&Published{signed, note})
 	}
-	return l.eraseBesideBackup(ctx)
+	return l.eraseBesideReaders(ctx)
 }
 
 // compare checks that the copy and a head of the source belong to one history.

@@ -113,6 +113,7 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 		if err := l.erase(ctx, o); err != nil {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
 		}
+		l.erasures.Add(1)
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
 	}
 	if len(due) > 0 {
@@ -122,9 +123,12 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 	return err
 }
 
-// eraseBesideBackup is FinishErasures for callers that retry. A running backup delays only the purge from the disk, and
+// Erasures counts the bodies that were erased since Open. It tells a backup that there is news although no head is new.
+func (l *Ledger) Erasures() uint64 { return l.erasures.Load() }
+
+// eraseBesideReaders is FinishErasures for callers that retry. A long reader, such as fsck, delays only the purge from the disk, and
 // must stop neither publications nor a takeover.
-func (l *Ledger) eraseBesideBackup(ctx context.Context) error {
+func (l *Ledger) eraseBesideReaders(ctx context.Context) error {
 	if err := l.FinishErasures(ctx); !errors.Is(err, pebbledb.ErrSnapshotOpen) {
 		return err
 	}

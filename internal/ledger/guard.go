@@ -18,7 +18,7 @@ func staleState(last checkpoint.Checkpoint, stored []byte) (string, error) {
 		return "", err
 	}
 	return fmt.Sprintf("state/lastsigned ends at size %d, but the data hold a signed checkpoint of size %d: an old copy of the state directory was put back. "+
-		"Put back the newest one; if it is lost, a node in an alliance recovers by itself, and a lone city begins a new log", last.Size, c.Size), nil
+		"Put back the newest one; if it is lost, a node in an alliance recovers by itself, and a lone city goes on with cityproof-node restore", last.Size, c.Size), nil
 }
 
 // parseStoredNote reads the checkpoint of the newest signed note in the data.

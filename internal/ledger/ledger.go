@@ -66,6 +66,8 @@ type Options struct {
 	Backend Backend
 	// Unconfirmed means that the backend may have lost a head that the witnesses know. Nothing is signed until Resume.
 	Unconfirmed bool
+	// Held, if it is not empty, says why the log must sign nothing while it is open. It then only serves readers.
+	Held string
 	// OnPublish is called when there is a new published checkpoint, and must not
 	// block. Default: nobody is told.
 	OnPublish func()
@@ -103,7 +105,8 @@ type Ledger struct {
 	backend    Backend          // nil: this disk alone holds the log
 	replica    replica          // used under signing
 
-	erasing sync.RWMutex // held while bodies are erased
+	erasing  sync.RWMutex  // held while bodies are erased
+	erasures atomic.Uint64 // see Erasures
 
 	finalizing sync.Mutex // held while a final head is stored
 	final      atomic.Pointer[Published]
@@ -148,7 +151,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 	}
 	l.quotas = newQuotas(opts.Quota, l.now)
 	l.listErased(ctx) // An earlier release kept no list, and a crash may have come before it was written.
-	if err := l.start(ctx, opts.Unconfirmed); err != nil {
+	if err := l.start(ctx, opts.Unconfirmed, opts.Held); err != nil {
 		return nil, fmt.Errorf("opening ledger %s: %w", l.origin, err)
 	}
 	return l, nil
@@ -156,7 +159,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 
 // start publishes the last signed checkpoint if the data bear it out, and then
 // signs the head.
-func (l *Ledger) start(ctx context.Context, unconfirmed bool) error {
+func (l *Ledger) start(ctx context.Context, unconfirmed bool, held string) error {
 	size, root := l.log.Head()
 	last, note, signed := l.signer.Last()
 	if why, loss, err := l.contradiction(ctx, last, signed, size); err != nil {
@@ -178,6 +181,10 @@ func (l *Ledger) start(ctx context.Context, unconfirmed bool) error {
 	if l.db.ReadOnly() {
 		l.setReadOnly("the database is open for reading only")
 		return nil
+	}
+	if held != "" {
+		l.setReadOnly(held)
+		return l.FinishErasures(ctx)
 	}
 	if unconfirmed {
 		l.lost.Store(int32(Unconfirmed))
@@ -213,7 +220,7 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 	switch {
 	case !signed && stored != nil:
 		return "state/lastsigned is missing, but this log has signed checkpoints before. Signing from here could make a second history. " +
-			"A node in an alliance now recovers by itself. If the state directory was only moved or is not mounted, put it back, but never from a backup. If it is lost, a lone city begins a new log", LostState, nil
+			"A node in an alliance now recovers by itself. If the state directory was only moved or is not mounted, put it back, but never from a backup. If it is lost, a lone city goes on with cityproof-node restore", LostState, nil
 	case !signed && l.known:
 		return "nothing is signed here yet, and the alliance's root.json is in the configuration: this log may have a history that this disk has lost. " +
 			"The witnesses are asked. Only if this log has never run anywhere: start the node once without root.json, so that it signs its first checkpoint", LostState, nil
@@ -221,8 +228,8 @@ func (l *Ledger) contradiction(ctx context.Context, last checkpoint.Checkpoint, 
 		return "", NotLost, nil
 	case last.Size > size:
 		return fmt.Sprintf("the data end at size %d, but size %d is signed: the data were lost, or an old copy of the data directory was put back. "+
-			"A node in an alliance refills itself from the mirrors. If they lack the newest entries, or the log is in no alliance, "+
-			"put back the newer data, or restore a newer backup; nothing is signed until the data reach size %d again. If no copy has them, see cityproof-node help runbook#when-something-is-lost", size, last.Size, last.Size), LostData, nil
+			"The node refills itself from its backup, and in an alliance also from the mirrors. "+
+			"Nothing is signed until the data reach size %d again. If no copy has them, see cityproof-node help runbook#when-something-is-lost", size, last.Size, last.Size), LostData, nil
 	}
 	root, err := l.log.Root(ctx, last.Size)
 	if err != nil {

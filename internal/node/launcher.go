@@ -8,7 +8,6 @@ import (
 	"golang.org/x/sync/errgroup"
 	"google.golang.org/grpc"
 
-	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/serve/grpcapi"
 	"github.com/cityproof/cityproof/internal/serve/look"
@@ -40,18 +39,18 @@ func (l *launcher) launchAll(ctx context.Context, addr net.Addr) (http.Handler, 
 			return nil, err
 		}
 	}
+	l.launchBackup(ctx)
 	if n.cfg.Cities == "" {
 		return n.publicHandler(l.mux), nil
 	}
 	n.towns = &towns{node: n, sites: map[string]*site{}, launch: func(s *site) error { return l.launchTown(ctx, s) }}
 	n.metrics.WatchClosedCities(n.towns.closedNames)
-	l.launchBackup(ctx)
 	n.routeInvitations(ctx, l.mux)
 	if err := n.towns.look(ctx); err != nil {
 		return nil, err
 	}
 	l.group.Go(func() error { return n.towns.keep(ctx) })
-	if registry, ok := n.members.all.All()[1].role.(*registryRole); ok {
+	if registry, ok := n.members.all.All()[1].role.(*registryRole); ok && registry.backup.unread == nil {
 		s := &sealer{members: n.members, registry: registry, files: folder.CrossingOf(n.cfg.Members[0])}
 		l.group.Go(func() error { s.run(ctx); return nil })
 		l.group.Go(func() error { s.answerProbes(ctx); return nil })
@@ -81,8 +80,7 @@ func (l *launcher) launch(ctx context.Context, m *member) error {
 		}
 	}
 	n.watch(m)
-	backups := admin.NewControl(m.cfg, m.db, nil, n.opts.Logger)
-	control, err := n.openControl(ctx, backups)
+	control, err := n.openControl(ctx, m.cfg)
 	if err != nil {
 		return err
 	}
@@ -93,7 +91,7 @@ func (l *launcher) launch(ctx context.Context, m *member) error {
 	l.group.Go(func() error {
 		select {
 		case <-l.serving:
-			l.work(ctx, m, backups)
+			l.work(ctx, m)
 		case <-ctx.Done():
 		}
 		return nil
@@ -101,13 +99,17 @@ func (l *launcher) launch(ctx context.Context, m *member) error {
 	return nil
 }
 
-func (l *launcher) work(ctx context.Context, m *member, backups *admin.Control) {
+func (l *launcher) work(ctx context.Context, m *member) {
 	g := l.group
 	g.Go(func() error { m.runScrub(ctx); return nil })
-	g.Go(func() error { m.role.run(ctx); return nil })
-	g.Go(func() error { backups.PurgeAfter(ctx, m.ledger); return nil })
-	if m.shared != nil {
+	maySign := m.backup.unread == nil
+	if maySign {
+		g.Go(func() error { m.role.run(ctx); return nil })
+	}
+	if maySign && m.shared != nil {
 		g.Go(func() error { m.flush(ctx, m.logger); return nil })
+	}
+	if m.shared != nil {
 		g.Go(func() error { return m.stepDownOnHalt(ctx) })
 	}
 	if m.site != nil {

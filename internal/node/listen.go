@@ -14,6 +14,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/node/admin"
+	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/https"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
 )
@@ -95,15 +96,15 @@ func (n *node) openRedirect(ctx context.Context) (private, error) {
 
 // openControl opens the control socket. If its path is too long, the node logs a warning and runs
 // without it.
-func (n *node) openControl(ctx context.Context, c *admin.Control) (*private, error) {
-	path, usable := c.Socket()
+func (n *node) openControl(ctx context.Context, m config.Member) (*private, error) {
+	path, usable := admin.ControlSocket(m)
 	if !usable {
-		n.opts.Logger.Warn("no control socket: stop the node for backups, or give its state a shorter path", slog.String("path", path))
+		n.opts.Logger.Warn("no control socket, so status can't hurry the node: give its state a shorter path", slog.String("path", path))
 		return nil, nil
 	}
-	handler, err := c.Handler(n.refreshConditions)
+	handler, err := admin.ControlHandler(m, n.refreshConditions)
 	if err != nil {
-		n.opts.Logger.Warn("no control socket: stop the node for backups, or restart it once it can write its state", slog.Any("err", err))
+		n.opts.Logger.Warn("no control socket, so status can't hurry the node: restart it once it can write its state", slog.Any("err", err))
 		return nil, nil
 	}
 	l, err := listenPrivate(ctx, n.opts.Network, "unix:"+path)

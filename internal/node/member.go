@@ -41,6 +41,7 @@ type member struct {
 	outbox  *outbox.Outbox
 	site    *site // nil for a registry
 	store   pebbledb.Options
+	backup  backupAtStart
 
 	ledger  *ledger.Ledger
 	db      *pebbledb.DB
@@ -100,7 +101,7 @@ func (m *member) fit() error {
 	if m.shared.inDoubt() {
 		return errors.New(m.shared.trouble())
 	}
-	return errors.Join(m.state.InPlace(), m.foreign())
+	return errors.Join(m.state.InPlace(), m.foreign(), m.backup.unread)
 }
 
 // open opens everything that belongs to one log. After an error the caller must close it.
@@ -134,7 +135,7 @@ func (m *member) refusalReason() string {
 // openLog opens the member's log. It reads the stored foreign heads first, so that a halted log
 // signs nothing.
 func (m *member) openLog(ctx context.Context) (err error) {
-	// A checkpoint left by a killed process would keep erased bodies on disk.
+	// What an earlier release has left there would keep erased bodies on disk.
 	if err = os.RemoveAll(folder.CheckpointDir(m.cfg)); err != nil {
 		return err
 	}
@@ -146,6 +147,9 @@ func (m *member) openLog(ctx context.Context) (err error) {
 		return err
 	}
 	if err = m.findForeign(m.logger); err != nil {
+		return err
+	}
+	if err = m.checkSavedHead(ctx); err != nil {
 		return err
 	}
 	var awaitSecond func([]ledger.Submission) error
@@ -177,6 +181,9 @@ func (m *member) openLog(ctx context.Context) (err error) {
 	}
 	if m.shared != nil {
 		opts.Backend, opts.Unconfirmed = m.shared, m.shared.askFirst
+	}
+	if m.backup.unread != nil {
+		opts.Held = m.backup.unread.Error()
 	}
 	m.ledger, err = ledger.Open(ctx, opts)
 	return err

@@ -31,14 +31,15 @@ type members struct {
 	outbox    *outbox.Outbox
 	rounds    *semaphore.Weighted // see roundsAtOnce
 	self      *ownPort            // nil unless the node runs a pilot
-	cache     *pebbledb.Cache     // of the small stores; nil before the first
+	backup    backupAtStart
+	cache     *pebbledb.Cache // of the small stores; nil before the first
 }
 
 // openMembers opens all members of a node's own file, or none.
 // logs holds the logs that are in a store, by
 // origin.
-func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, opts Options) (*members, error) {
-	ms := &members{cfg: cfg, logger: opts.Logger, network: opts.Network, self: self, rounds: semaphore.NewWeighted(roundsAtOnce), outbox: outbox.New(cfg, opts.Logger)}
+func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*shared, self *ownPort, saved backupAtStart, opts Options) (*members, error) {
+	ms := &members{cfg: cfg, logger: opts.Logger, network: opts.Network, self: self, backup: saved, rounds: semaphore.NewWeighted(roundsAtOnce), outbox: outbox.New(cfg, opts.Logger)}
 	for _, mc := range cfg.Members {
 		if _, err := ms.open(ctx, mc, logs); err != nil {
 			return nil, errors.Join(err, ms.close())
@@ -54,7 +55,7 @@ func openMembers(ctx context.Context, cfg *config.Config, logs map[string]*share
 
 // open opens one member, or leaves nothing of it. Make one call at a time.
 func (ms *members) open(ctx context.Context, cfg config.Member, logs map[string]*shared) (*member, error) {
-	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, network: ms.network, outbox: ms.outbox, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
+	m := &member{cfg: cfg, whole: ms.cfg, logger: ms.logger, network: ms.network, outbox: ms.outbox, backup: ms.backup, store: ms.storeOf(cfg), changed: wake.New(), news: wake.New()}
 	if cfg.Folder != "" {
 		m.rounds = ms.rounds
 	}

@@ -118,7 +118,7 @@ func MoveFromStore(ctx context.Context, cfg *config.Config, progress func(done, 
 // reconcile makes the disk and the store hold the same logs and witnessed heads, and then checks
 // every byte on the disk.
 func reconcile(ctx context.Context, cfg *config.Config, logs map[string]*shared, progress func(done, total uint64), logger *slog.Logger) (heads []checkpoint.Checkpoint, err error) {
-	members, err := openMembers(ctx, cfg, logs, nil, Options{Logger: logger})
+	members, err := openMembers(ctx, cfg, logs, nil, backupAtStart{}, Options{Logger: logger})
 	if err != nil {
 		return nil, err
 	}

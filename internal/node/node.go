@@ -16,7 +16,6 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/cityproof/cityproof/internal/audit/network"
-	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
@@ -71,13 +70,13 @@ func Run(ctx context.Context, cfg *config.Config, opts Options) error {
 	}
 	for {
 		err := runOnce(ctx, cfg, opts)
-		if !errors.Is(err, errRoomAgain) {
+		if !errors.Is(err, errRoomAgain) && !errors.Is(err, backup.ErrReadable) {
 			return err
 		}
 		if ctx.Err() != nil {
 			return nil
 		}
-		opts.Logger.Info("the node opens its stores again", slog.Any("why", errRoomAgain))
+		opts.Logger.Info("the node opens its stores again", slog.Any("why", err))
 	}
 }
 
@@ -114,10 +113,15 @@ func (n *node) run(ctx context.Context, logs map[string]*shared) (err error) {
 	if err != nil {
 		return err
 	}
-	if n.members, err = openMembers(ctx, n.cfg, logs, n.self, n.opts); err != nil {
-		return err
+	saved := n.openBackup(ctx)
+	if n.members, err = openMembers(ctx, n.cfg, logs, n.self, saved, n.opts); err != nil {
+		n.backup.Close(ctx)
+		return n.backup.Explain(err)
 	}
-	defer func() { err = errors.Join(err, n.members.close()) }()
+	defer func() {
+		n.backup.Close(ctx)
+		err = errors.Join(n.backup.Explain(err), n.members.close())
+	}()
 	n.indexers = n.openIndexes(directory)
 	defer func() {
 		for _, x := range n.indexers {
@@ -136,17 +140,17 @@ type node struct {
 	gate    *priority.Gate // for readers on all public ports
 	tls     *https.Certificates
 
-	conditions condition.List                // what is wrong with it
-	backup     atomic.Pointer[backup.Runner] // a pilot's, while it runs
-	mail       atomic.Pointer[mailTrial]     // nil until the list is kept
-	desks      atomic.Pointer[desksTrial]    // nil unless it serves desks
-	tried      pagesTrial                    // says whether its pages are served
+	conditions condition.List             // what is wrong with it
+	backup     *backup.Runner             // nil on a standby
+	mail       atomic.Pointer[mailTrial]  // nil until the list is kept
+	desks      atomic.Pointer[desksTrial] // nil unless it serves desks
+	tried      pagesTrial                 // says whether its pages are served
 
 	heldPort *heldPort // a pilot's web port, which outlives the node; otherwise nil
 	self     *ownPort  // reaches heldPort
 
 	indexers []*indexer
-	backups  []*admin.Control // of a standby's copies
+	copies   []config.Member // of a standby, which opens no members
 	mounts   growing.List[mount]
 	towns    *towns    // nil unless it runs a pilot
 	inviter  *inviter  // likewise
@@ -178,7 +182,7 @@ func (n *node) serve(ctx context.Context) error {
 	if err != nil {
 		return errors.Join(err, httpListener.Close())
 	}
-	ctx, cancel := n.untilBackedUp(ctx)
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	g, ctx := errgroup.WithContext(ctx)
 	if err = n.start(ctx, g, httpListener, grpcListener); err != nil {

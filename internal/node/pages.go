@@ -17,6 +17,7 @@ import (
 func (n *node) pages(s *site, streets func() web.Streets) *web.Site {
 	opts := web.Options{URL: strings.TrimSuffix(s.cfg.URL, "/"), City: s.cfg.City, Gate: n.gate, Now: n.cfg.Now, Logger: n.opts.Logger}
 	opts.Complain, opts.Policy = s.complaints.take, s.trust.Policy()
+	opts.HoldsComplaint = n.holdsComplaint
 	if s.alliance == nil {
 		opts.Losses = s.trust.Current().Losses("")
 	}

@@ -32,14 +32,15 @@ func (a *allied) recover(ctx context.Context, role recoveryRole) {
 	tick := time.NewTicker(poll)
 	defer tick.Stop()
 	opts := recovery.Options{
-		Ledger:    a.ledger,
-		Witnesses: func() (*recovery.Witnesses, error) { return a.local.WitnessesToAsk(role.signersOf) },
-		Ask:       a.local.AskLastSigned,
-		Begin:     role.beginning,
-		KeepKeys:  role.keepsKeys(),
-		Scratch:   a.cfg.Data + ".refill",
-		Retry:     poll,
-		Logger:    a.logger,
+		Ledger:     a.ledger,
+		Witnesses:  func() (*recovery.Witnesses, error) { return a.local.WitnessesToAsk(role.signersOf) },
+		Ask:        a.local.AskLastSigned,
+		Begin:      func() *checkpoint.Checkpoint { return a.leastHead(role) },
+		FromBackup: a.fromBackup,
+		KeepKeys:   role.keepsKeys(),
+		Scratch:    a.cfg.Data + ".refill",
+		Retry:      poll,
+		Logger:     a.logger,
 		Copies: func() (mirror.Log, error) {
 			_ = a.alliance.Update(ctx) // Polling reports errors.
 			// Ask first, so that the roster which describes the copies is no older than the one
@@ -73,4 +74,14 @@ func (a *allied) recover(ctx context.Context, role recoveryRole) {
 		case <-tick.C:
 		}
 	}
+}
+
+// leastHead returns the head that a lost log must reach whatever the witnesses say, or nil: the one with which it
+// begins, or the one of its backup that binds it.
+func (a *allied) leastHead(role recoveryRole) *checkpoint.Checkpoint {
+	begin, saved := role.beginning(), a.savedHead()
+	if saved.Origin == a.origin && (begin == nil || saved.Size > begin.Size) {
+		return &saved
+	}
+	return begin
 }

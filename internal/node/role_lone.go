@@ -105,6 +105,7 @@ func (l *loneRole) serveTrust(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (l *loneRole) run(ctx context.Context) {
+	l.refillFromBackup(ctx)
 	if l.outside != nil {
 		l.outside.Run(ctx, l.changed)
 	}

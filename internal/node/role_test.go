@@ -223,7 +223,7 @@ func TestConfigurationChoosesTheRole(t *testing.T) {
 				t.Fatal(err)
 			}
 			logger := slog.New(slog.DiscardHandler)
-			ms := must(openMembers(t.Context(), cfg, nil, nil, Options{Logger: logger})) // Opening asks no other node.
+			ms := must(openMembers(t.Context(), cfg, nil, nil, backupAtStart{}, Options{Logger: logger})) // Opening asks no other node.
 			t.Cleanup(func() { _ = ms.close() })
 			var roles []string
 			mux, gate := http.NewServeMux(), priority.New()

@@ -39,15 +39,6 @@ type standby struct {
 	store  *trillianstore.Store
 	logger *slog.Logger
 	copies []*logCopy
-
-	followed atomic.Pointer[time.Time] // when the last update began; nil if it failed
-}
-
-// isBehind reports whether the copies may lack more than a few seconds. An update that hangs
-// returns no error for a long time.
-func (s *standby) isBehind() bool {
-	at := s.followed.Load()
-	return at == nil || time.Since(*at) > trillianstore.LeaseTime
 }
 
 // logCopy is one member's log on a standby.
@@ -249,13 +240,7 @@ func (s *standby) await(ctx context.Context, say func(why string, isTrouble bool
 	_, err := os.Stat(s.cfg.Members[0].Keys.LogEd25519)
 	lacksSomeKeys := unfit != nil && err == nil // A machine with some keys is meant to take over.
 	for said := ""; ctx.Err() == nil; wake.Wait(ctx, standbyPoll, nil) {
-		begun := time.Now()
 		why, err := s.update(ctx)
-		if err == nil {
-			s.followed.Store(&begun)
-		} else {
-			s.followed.Store(nil)
-		}
 		if why == "" && unfit != nil {
 			why = writerGone
 		}
@@ -318,7 +303,7 @@ func (n *node) standBy(ctx context.Context, store *trillianstore.Store) (t *term
 	}
 	for _, c := range s.copies {
 		files.Standby(mux, c.cfg.BasePath, c.Ledger())
-		n.backups = append(n.backups, admin.NewControl(c.cfg, c.db, s.isBehind, n.opts.Logger))
+		n.copies = append(n.copies, c.cfg)
 	}
 	mux.HandleFunc("GET /healthz", serveAlive)
 	mux.HandleFunc("/", unavailable)

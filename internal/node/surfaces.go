@@ -293,7 +293,7 @@ func (n *node) openPrivate(ctx context.Context) (out []private, err error) {
 		}
 		out = append(out, redirect)
 	}
-	for _, c := range n.backups {
+	for _, c := range n.copies {
 		control, cerr := n.openControl(ctx, c)
 		if cerr != nil {
 			return out, cerr

@@ -18,6 +18,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/growing"
+	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 )
@@ -61,13 +62,14 @@ func (ts *towns) keep(ctx context.Context) error {
 		if ctx.Err() != nil {
 			return nil
 		}
-		if err := ts.look(ctx); errors.Is(err, errTownGone) {
+		if err := ts.look(ctx); errors.Is(err, errTownGone) || errors.Is(err, rescue.ErrAhead) {
 			return err
 		}
 	}
 }
 
-// look opens the folders that are not served yet. Only the folder of all cities can fail it.
+// look opens the folders that are not served yet. Only the folder of all cities can fail it, and a town that is
+// behind the backup.
 func (ts *towns) look(ctx context.Context) error {
 	ts.mu.Lock()
 	defer ts.mu.Unlock()
@@ -96,8 +98,12 @@ func (ts *towns) look(ctx context.Context) error {
 		}
 	}
 	for _, dir := range folders.Served {
-		if ts.sites[dir] == nil && time.Since(ts.whyClosed(dir).tried) >= townsRetry {
-			_ = ts.open(ctx, dir) // reportClosed tells the operator.
+		if ts.sites[dir] != nil || time.Since(ts.whyClosed(dir).tried) < townsRetry {
+			continue
+		}
+		err := ts.open(ctx, dir)
+		if errors.Is(err, rescue.ErrAhead) { // reportClosed tells the operator of any other.
+			return err
 		}
 	}
 	return nil

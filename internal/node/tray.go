@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -202,12 +203,31 @@ func (c *complaints) open(ctx context.Context) (all []ticket.Letter, _ error) {
 	}
 }
 
-// count answers GET /api/v1/complaints/open. It needs no key, and names no record.
+// count answers GET /api/v1/complaints/open. It needs no key, and names no record. Whoever gives the record and the hash
+// of a ticket also learns whether the tray has its text.
 func (c *complaints) count(w http.ResponseWriter, r *http.Request) {
 	all, err := c.open(r.Context())
 	if err != nil {
 		http.Error(w, "the tray can't be opened now", http.StatusServiceUnavailable)
 		return
 	}
-	answerAnybody(w, map[string]int{"open": len(all)})
+
+	answer := map[string]any{"open": len(all)}
+	if query := r.URL.Query(); query.Has("ticket") {
+		answer["held"] = c.holds(query.Get("about"), query.Get("ticket"))
+	}
+	answerAnybody(w, answer)
+}
+
+// holds reports whether the tray has the text of a ticket about a record such as "nl-dorp/dep/1".
+func (c *complaints) holds(record, hash string) bool {
+	subject, isOwn := strings.CutPrefix(record, c.site.cfg.City+"/")
+	about, err1 := declaration.ParseSubject(subject)
+	sum, err2 := ticket.ParseHash(hash)
+	return isOwn && err1 == nil && err2 == nil && tray.HasText(c.site.cfg.Tray, about, sum)
+}
+
+// holdsComplaint implements web.Options.HoldsComplaint.
+func (n *node) holdsComplaint(record, hash string) bool {
+	return slices.ContainsFunc(n.members.sites.All(), func(s *site) bool { return s.complaints.holds(record, hash) })
 }

@@ -115,7 +115,7 @@ func withComplaints(losses []root.Loss, condition string) string {
 	view, _, _ = strings.Cut(view, ";")
 	due := fmt.Sprintf("date(received_on, '+%d days')", ticket.AnswerDays)
 	lost := "false"
-	for _, l := range losses { // No backup has a complaint's text, so a loss takes all that were open.
+	for _, l := range losses { // The log does not show which texts a backup had, so a loss excuses all that were open.
 		lost += fmt.Sprintf(" OR received_on <= '%[1]s' AND %[2]s >= '%[1]s' AND ifnull(answered_on, ?1) >= '%[1]s'", l.From.UTC().Format(time.DateOnly), due)
 	}
 	view = `SELECT id, hash, about, received_on, ifnull(answer, ` + corrected("readable") + `) AS answer,

@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"encoding/json"
+	"net/url"
 )
 
 // About is the answer to GET /api/v1/about. Like all in this file, it is the node's word.
@@ -36,6 +37,13 @@ func GetDates(ctx context.Context, node Getter) (Dates, error) {
 func GetOpenComplaints(ctx context.Context, node Getter) (int, error) {
 	count, err := getJSON[struct{ Open int }](ctx, node, "api/v1/complaints/open", 1<<10)
 	return count.Open, err
+}
+
+// HoldsComplaint asks a city's node whether its tray has the text of a ticket about a record. Nothing proves the answer.
+func HoldsComplaint(ctx context.Context, node Getter, record, ticket string) (bool, error) {
+	query := url.Values{"about": {record}, "ticket": {ticket}}
+	answer, err := getJSON[struct{ Held bool }](ctx, node, "api/v1/complaints/open?"+query.Encode(), 1<<10)
+	return answer.Held, err
 }
 
 // GetErasedCount asks a node how many texts are erased in all the logs that it shows.

@@ -24,14 +24,14 @@ func catalogueOf(program string) catalogue {
 			other: "cityproof",
 			first: []section{
 				{"trying it out", "demo"},
-				{"running a pilot of several cities", "pilot invite set-backup follow grow"},
+				{"running a pilot of several cities", "pilot invite follow grow"},
 				{"running one city's node", "init run publisher host"},
-				{"looking after either", "status check test-alerts backup restore"},
+				{"looking after either", "status check test-alerts set-backup restore"},
 			},
 			all: []section{
 				{"newcomers", "demo"},
-				{"a node's operator", "init run status check keys publisher witnesses host test-alerts fsck backup restore adopt move-store"},
-				{"a pilot's operator", "pilot invite set-backup check-backups move-pilot leave-pilot grow recover-host"},
+				{"a node's operator", "init run status check keys publisher witnesses host test-alerts fsck set-backup check-backups restore adopt move-store"},
+				{"a pilot's operator", "pilot invite move-pilot leave-pilot grow recover-host"},
 				{"the keeper of a copy", "follow vouch"},
 			},
 		}

@@ -25,7 +25,7 @@ var guesses = []struct{ words, hint string }{
 	{"join", "an officer runs cityproof join-request with her invitation, and an operator cityproof-node init --join"},
 	{"status", "cityproof alliance status lists the members, and cityproof-node status says how your own node is"},
 	{"keys", "cityproof key manages officers' keys, cityproof keygen makes one, and cityproof-node keys lists a node's"},
-	{"backup", "cityproof-node set-backup lets a pilot back itself up, cityproof-node backup saves another node's log, and cityproof desks backup the served desks. An officer copies her folder, and keeps her key's recovery sheet"},
+	{"backup", "cityproof-node set-backup lets a node back itself up, and cityproof desks backup saves desks that are served separately. An officer copies her folder, and keeps her key's recovery sheet"},
 }
 
 // misuseHint says how to go on after a command line that was not understood. cmd is as far as it was.

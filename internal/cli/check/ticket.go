@@ -11,6 +11,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
+	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/ground/textfile"
@@ -55,17 +56,18 @@ the city broke its word (SWALLOWED, POSTDATED). 3: the log can't tell yet
 				return err
 			}
 			t := &ticketReport{Ticket: c.Hash.String(), About: c.Record(), ReceivedOn: c.ReceivedOn(), DueOn: c.AnswerBy(), RetiredKey: c.Verify(city.keys) != nil}
-			if t.RetiredKey && city.loss != nil && t.ReceivedOn <= city.loss.To.Format(time.DateOnly) {
-				t.lost = fmt.Errorf("the server was restored from a backup on %s, and has lost the texts of all earlier complaints", city.loss.To.Format(time.DateOnly))
+			isBeforeLoss := t.RetiredKey && city.loss != nil && t.ReceivedOn <= city.loss.To.Format(time.DateOnly)
+			if isBeforeLoss && !isHeld(ctx, a, city, c.Ticket) {
+				t.lost = fmt.Errorf("the server was restored from a backup on %s, and does not say that it still has your text", city.loss.To.Format(time.DateOnly))
 			}
 			if err := c.Verify(city.retired); t.RetiredKey && err != nil {
-				if t.lost != nil && city.retired == nil { // A lone log's trust file has no former keys.
-					return app.Unknown(fmt.Errorf("today's keys have not signed this ticket: %w", t.lost), complainAgain)
+				if isBeforeLoss && city.retired == nil {
+					return t.signedBeforeLoss()
 				}
 				return app.Refused(err, "it was changed, or it comes from another log")
 			}
 			if err := x.Read(ctx, "", func(v *index.View) error {
-				if t.lost != nil {
+				if isBeforeLoss {
 					v.Losses = city.ofOperator
 				}
 				return t.lookUp(ctx, v, c.Ticket)
@@ -107,6 +109,25 @@ type ticketReport struct {
 }
 
 const complainAgain = "keep the ticket, and send your complaint again unless it was answered"
+
+// isHeld reports whether the city's node says that its tray has a ticket's text. Without an answer, writing again is the safer advice.
+func isHeld(ctx context.Context, a *app.App, city issuer, k ticket.Ticket) bool {
+	node, err := a.Nodes.Web(city.url)
+	if err != nil {
+		return false
+	}
+	held, err := client.HoldsComplaint(ctx, node, k.Record(), k.Hash.String())
+	return held && err == nil
+}
+
+// signedBeforeLoss is the verdict on a ticket of a lone log that was restored since. Its trust file has no former keys.
+func (t *ticketReport) signedBeforeLoss() error {
+	if t.lost != nil {
+		return app.Unknown(fmt.Errorf("today's keys have not signed this ticket: %w", t.lost), complainAgain)
+	}
+	return app.Unknown(errors.New("today's keys have not signed this ticket, because the server was restored from a backup"),
+		"keep the ticket. The node says that the city still has your text, and the record's page shows its answer")
+}
 
 func (t *ticketReport) lookUp(ctx context.Context, v *index.View, k ticket.Ticket) error {
 	cities, err := v.Cities(ctx)

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
@@ -17,65 +16,18 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-func backupCommand(a *app.App) *cobra.Command {
-	cmd := &cobra.Command{
-		Use:   "backup DIR --config FILE",
-		Short: "Copy the log, trust.json and cards, but no keys or state",
-		Long: `Copy the log, bodies, trust.json, the cards of tables and the stop list into a
-folder, never keys or state. The node may run meanwhile. The cards and the list
-are private, and are not encrypted there.
-
-If the folder holds an earlier backup of this log, only new data is copied. The
-new backup replaces the old one when it is complete, so an interruption leaves
-the old one intact. Bodies that were erased on the node are removed from the
-backup too.
-
-A pilot backs itself up instead: see set-backup.`,
-		Args:    cobra.ExactArgs(1),
-		Example: "  cityproof-node backup /mnt/backup/cityproof --config /srv/cityproof/node.yaml",
+// backupCommand tells a timer or a script of an earlier release what has taken its place.
+func backupCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:                "backup",
+		Short:              "Every node backs itself up: see set-backup",
+		Hidden:             true,
+		DisableFlagParsing: true,
+		RunE: func(*cobra.Command, []string) error {
+			return app.Usage(errors.New("a node backs itself up, so this command saves nothing"),
+				"run cityproof-node set-backup FOLDER --dir DIR once, and switch off the job that runs this. FOLDER may be the one that it has written to")
+		},
 	}
-	file, city := configFlag(cmd), cityFlag(cmd)
-	asJSON := cmd.Flags().Bool("json", false, "print JSON")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		cfg, err := config.Load(*file)
-		if err != nil {
-			return err
-		}
-		if cfg.Cities != "" && *city == "" {
-			return app.Usage(errors.New("a pilot backs itself up"),
-				"nothing was saved; give it an empty folder with cityproof-node set-backup FOLDER --dir "+app.ShellWord(filepath.Dir(filepath.Dir(*file))))
-		}
-		m, err := memberIn(cfg, *city)
-		if err != nil {
-			return err
-		}
-		report, end := a.Progress("copying", progressbar.OptionShowBytes(true))
-		got, err := admin.Backup(cmd.Context(), a.Network, m, args[0], report, slog.New(slog.DiscardHandler))
-		end()
-		if err != nil {
-			return err
-		}
-		if *asJSON {
-			return term.PrintJSON(a.Out, got)
-		}
-		a.Say("Backed up a log of size %d to %s: %s copied, %s there already.\nKeys are not in it; keep their safe copy apart.",
-			got.Size, args[0], size(got.Copied), size(got.Kept))
-		return nil
-	}
-	return cmd
-}
-
-// size formats a number of bytes.
-func size(n int64) string {
-	switch {
-	case n < 1<<10:
-		return fmt.Sprintf("%d bytes", n)
-	case n < 1<<20:
-		return fmt.Sprintf("%.1f KiB", float64(n)/(1<<10))
-	case n < 1<<30:
-		return fmt.Sprintf("%.1f MiB", float64(n)/(1<<20))
-	}
-	return fmt.Sprintf("%.1f GiB", float64(n)/(1<<30))
 }
 
 // sayRestoreRisks tells what a restore has done about later erasures, and what it can't know.
@@ -102,31 +54,29 @@ func sayRestoreRisks(a *app.App, m config.Member, got *admin.Restored, inStore b
 	}
 }
 
-const restoreHelp = `Restore lost data from a backup.
+const restoreHelp = `Bring back a node whose disk is lost, from its backup's folder and its printed
+sheet. It checks everything first, and can be run again. It refuses while the
+node runs: check-backups is the rehearsal.
 
---dir is for a pilot that has backed itself up. From that folder and its printed
-sheet it restores keys, settings, logs and served desks, and declares the loss as
---after-loss does. It checks everything first, and can be run again.
+Every log gets new keys. A lone node or a pilot gets its logs from the backup,
+under new names, and declares in public which period is lost. A member or a
+grown host gets them from the mirrors, once people have entered the new keys.
 
-A backup may hold texts that were erased after it was made. They are left out if
-state/ lists them, or the old data do, in a folder like data.broken beside
-data/. With --erasures-from, name old data that lie elsewhere, a newer backup,
-or, for a lone log, each officer's whole folder, with its hidden files.
+A backup may hold texts that were erased after it was made. Give --erasures-from
+each officer's whole folder: it shows later erasures, retired keys, and decisions
+about tables.
 
---after-loss is for a lone node whose disk is gone, or a pilot whose backup was
-made by hand. Put its keys and settings back first. Its logs then go on from the
-backup under new names and keys, and the period since the backup is declared
-lost, in public and for good.
-It needs a pilot's root keys, and no network. If it is interrupted, run it again.
-Give --erasures-from each officer's folder: it shows later erasures, retired
-keys, and decisions about tables. A pilot can also be restored from an archive.`
+If only data/ is lost, move it aside and start the node instead.
+
+--config is for the backups of releases up to 0.9.0, which have no keys. Put
+those back first. It restores data/, or with --after-loss declares the loss.`
 
 func restoreCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "restore FOLDER {--dir NEW | --config FILE}",
-		Short:   "Restore lost data from a backup",
+		Short:   "Bring a node back from its backup",
 		Long:    restoreHelp,
-		Example: "  cityproof-node restore /mnt/other-disk --dir pilot\n  cityproof-node restore /mnt/backup/cityproof --config node/node.yaml --after-loss",
+		Example: "  cityproof-node restore /mnt/other-disk --dir node\n  cityproof-node restore /mnt/other-disk --dir pilot --sheet sheet.txt --erasures-from dorp",
 		Args:    cobra.ExactArgs(1),
 	}
 	file, city := configFlag(cmd), cityFlag(cmd)
@@ -139,7 +89,12 @@ func restoreCommand(a *app.App) *cobra.Command {
 	var whole folderRestore
 	whole.flags(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if whole.dir != "" || backup.IsFolder(args[0]) {
+		isEarlier := admin.IsEarlierBackup(args[0])
+		if whole.dir != "" && isEarlier && !backup.IsFolder(args[0]) {
+			return app.Usage(fmt.Errorf("%s is the backup of an earlier release, which has no keys and no sheet", args[0]),
+				"restore it with --config, as cityproof-node help backups#backups-of-earlier-releases says")
+		}
+		if whole.dir != "" || backup.IsFolder(args[0]) && !isEarlier {
 			return whole.run(cmd.Context(), a, &r, args[0], opts.ErasuresFrom)
 		}
 		if *afterLoss {

@@ -28,7 +28,7 @@ log that anybody can check.` + app.AboutManual,
 	}
 	cmd.SetHelpCommand(help.Command(a))
 	cmd.AddCommand(runCommand(a), checkCommand(a), initCommand(a), keysCommand(a), publisherCommand(a),
-		fsckCommand(a), backupCommand(a), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
+		fsckCommand(a), backupCommand(), checkBackupsCommand(a), restoreCommand(a), adoptCommand(a), moveStoreCommand(a), witnessesCommand(a), hostCommand(a))
 	cmd.AddCommand(pilotCommand(a), leavePilotCommand(a), movePilotCommand(a), inviteCommand(a), testAlertsCommand(a))
 	cmd.AddCommand(followCommand(a), vouchCommand(a), growCommand(a), recoverHostCommand(a))
 	cmd.AddCommand(setBackupCommand(a), statusCommand(a))

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/service"
 )
@@ -24,6 +25,36 @@ func dirFlag(cmd *cobra.Command, dir *string) {
 		}
 		return err
 	}
+}
+
+// nodeDirFlag is dirFlag for a command that takes every kind of node.
+func nodeDirFlag(cmd *cobra.Command, dir *string) {
+	cmd.Flags().StringVar(dir, "dir", "", "the `folder` of the node or the pilot (default: this one if it holds one, or else "+service.Home+")")
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		if *dir != "" {
+			return nil
+		}
+		for _, guess := range []string{".", service.Home} {
+			_, err := os.Lstat(backup.ConfigFile(guess))
+			if errors.Is(err, fs.ErrPermission) {
+				return app.Usage(errors.New("there is no node in this folder, and you may not look into "+service.Home), "run the command as root, or give --dir")
+			}
+			if err == nil {
+				*dir = guess
+				return nil
+			}
+		}
+		return app.Usage(errors.New("there is no node in this folder, or in "+service.Home), "name its folder with --dir")
+	}
+}
+
+// serviceDir returns service.Home if dir is the folder with the packaged node's node.yaml, and otherwise dir.
+func serviceDir(dir string) string {
+	own, _ := filepath.Abs(dir) // It fails only without a working directory.
+	if above := filepath.Dir(own); filepath.Base(own) == "node" && service.Find(above) != nil {
+		return above
+	}
+	return dir
 }
 
 // guessedConfigFlag adds --config to a command that may guess it as status does. A command that starts a

@@ -326,7 +326,7 @@ func (f *followFlags) writeRequest(a *app.App, cfg *config.Config, rootKey ed255
 	if err := app.WriteFile(file, request.Format()); err != nil {
 		return err
 	}
-	a.Say("%s", a.Fit("Send "+file+" to the secretariat; nothing in it is secret. Move officer-1.key and recovery.key from that folder to your officer, and keep a safe copy of its folder keys."))
+	a.Say("%s", a.Fit("Send "+file+" to the secretariat; nothing in it is secret. Move officer-1.key and recovery.key from that folder to your officer, and give the node a backup with cityproof-node set-backup."))
 	if own.RootKey == nil {
 		a.Say("The request carries no root key. Add --root-key, or send that key by itself.")
 	}

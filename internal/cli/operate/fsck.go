@@ -60,7 +60,7 @@ damaged or could not be checked.`,
 			}
 		}
 		if result.Damages > 0 {
-			return fmt.Errorf("%d damages in a log of %d entries: restore a backup, or get the bytes from a mirror; keep this copy", result.Damages, result.Size)
+			return fmt.Errorf("%d damages in a log of %d entries: move the data aside and start the node, which refills them from its backup or the mirrors; keep this copy until then", result.Damages, result.Size)
 		}
 		switch {
 		case *asJSON:

@@ -218,7 +218,6 @@ func (g *growFlags) takeSigned(ctx context.Context, a *app.App, host *crossing.H
 		return err
 	}
 	a.Say(`Restart the pilot now: it then runs as the alliance's host. After that:
-- Copy its keys and settings to their safe place again.
 - Two people admit the partners, one after the other:
     cityproof alliance admit *.join.json --root %s --key SECRETARIAT.key
 - Tell officers and readers to ask two partners for the new fingerprint. They

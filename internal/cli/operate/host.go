@@ -153,7 +153,7 @@ func sayHosted(a *app.App, h hosted) {
 	} else {
 		a.Say("The node of %s, hosted by %s, is in %s.", h.City, h.Host, dir)
 	}
-	a.Say("Keep a copy of %s in a safe place.", filepath.Join(dir, "keys"))
+	a.Say("Give it a backup, as its own user:\n  cityproof-node set-backup FOLDER --dir %s", app.ShellWord(dir))
 	block("The city must set this record in its DNS:", h.DNS)
 	block("If your proxy is Caddy, add this, and reload it:", h.Caddy)
 	block("If it is nginx, add this instead:", h.Nginx)

@@ -3,12 +3,10 @@ package operate
 import (
 	"cmp"
 	"errors"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/cityproof/cityproof/internal/cli/app"
-	"github.com/cityproof/cityproof/internal/cli/term"
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
@@ -69,12 +67,8 @@ To found an alliance, the secretariat gives --registry, and its own address as
 			return err
 		}
 		a.Say("Made %s for the log %s.", opts.Dir, made.Origin)
-		keys := opts.Dir + "/keys"
-		if opts.Registry {
-			keys += " and " + opts.Dir + "/registry/keys"
-		}
-		a.Say("%s", strings.TrimSuffix(term.Hang("  ", "Copy "+keys+" to a safe place now. They sign the log, and without them it ends. "+
-			"Keep node.yaml, trust.json and root.json with them. After a lost disk, follow cityproof-node help runbook#when-something-is-lost. cityproof-node keys says what to do if a key is lost.", a.Width()), "\n"))
+		a.Say("%s", a.Fit("Its keys sign the log, and without them it ends. So give it a folder on another disk, into which it backs itself up:"))
+		a.Say("  cityproof-node set-backup FOLDER --dir %s", app.ShellWord(opts.Dir))
 		if opts.Join != "" {
 			return j.invite(cmd.Context(), a, made.Config)
 		}

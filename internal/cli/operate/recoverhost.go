@@ -15,7 +15,7 @@ import (
 func recoverHostCommand(a *app.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "recover-host --dir DIR",
-		Short: "After a lost disk, get a grown alliance's towns back from the partners",
+		Short: "Get a grown host's towns back, from keys that were saved by hand",
 		Long: `Prepares a folder that holds only the host's restored keys and settings. It
 makes new keys for all its logs, its witness and its mirror, and writes one file
 for the root holders to sign. Once that is submitted, the host fetches every
@@ -23,7 +23,8 @@ final entry from the partners' mirrors. With four witnesses, all three partners
 must run, until cityproof alliance submit or status says that every witness has
 begun every log. If it is interrupted, run it again.
 
-Complaints and drafts are in no mirror. See cityproof-node help backups.`,
+A host that has backed itself up needs only cityproof-node restore, which does
+all this.`,
 		Example: "  cityproof-node recover-host --dir restored",
 		Args:    cobra.NoArgs,
 	}
@@ -37,19 +38,24 @@ Complaints and drafts are in no mirror. See cityproof-node help backups.`,
 		if err != nil {
 			return err
 		}
-		a.Say(`Made new keys for the registry and %s. Copy the keys to their safe place.
+		sayRecovered(a, got, out, "cityproof-node pilot --dir "+app.ShellWord(*dir))
+		return nil
+	}
+	return cmd
+}
+
+// sayRecovered lists the steps by which a grown host's logs come back. file is what the root holders sign.
+func sayRecovered(a *app.App, got *rescue.Recovered, file, start string) {
+	a.Say(`Made new keys for the registry and %s.
 Start the host, which reports each log as read-only until the last step:
-  cityproof-node pilot --dir %s
+  %s
 %d root holders call you for the number %s, and run
   cityproof alliance sign %s --key ROOT.key
 Then:
   cityproof alliance submit %[5]s
 All partners keep their nodes running until that command, or cityproof alliance
-status, says that every witness has begun every log.`, term.Count(len(got.Batch.Changes), "log", "logs"), app.ShellWord(*dir), got.Batch.Root.Threshold, got.Batch.Fingerprint(), app.ShellWord(out))
-		if len(got.Hidden) > 0 {
-			a.Say("%s", a.Fit("These have left, moved or not joined, so their folders are set aside: "+strings.Join(got.Hidden, ", ")+". Invite those again that have not joined."))
-		}
-		return nil
+status, says that every witness has begun every log.`, term.Count(len(got.Batch.Changes), "log", "logs"), start, got.Batch.Root.Threshold, got.Batch.Fingerprint(), app.ShellWord(file))
+	if len(got.Hidden) > 0 {
+		a.Say("%s", a.Fit("These have left, moved or not joined, so their folders are set aside: "+strings.Join(got.Hidden, ", ")+". Invite those again that have not joined."))
 	}
-	return cmd
 }

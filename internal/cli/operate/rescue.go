@@ -57,10 +57,7 @@ func (r *rescuing) restore(ctx context.Context, a *app.App, file, backup string,
 	if service.Find(dir) != nil {
 		start = startCommand(dir)
 	}
-	aboutBackup := "Make a new safe copy of the keys and settings."
-	if got.IsPilot {
-		aboutBackup = "Give the pilot an empty folder for its backup, with cityproof-node set-backup."
-	}
+	const aboutBackup = "Give the node an empty folder for its backup, with cityproof-node set-backup."
 	if r.asJSON {
 		err = term.PrintJSON(a.Out, got)
 	} else {
@@ -84,7 +81,7 @@ func sayRestored(a *app.App, got *rescue.Restored, file, address, aboutBackup, s
 	}
 	say("Other changes of keys. A retired key counts again and a new one does not, so have each city check its keys.")
 	say("What was decided about tables. A table publishes nothing until an officer has confirmed its card at her next import. She should do that in the folder that was used last, which has the latest card.")
-	say("Which complaints and changes were waiting. Older ones are gone too. A city closes its lost complaints with one public answer for each record.")
+	say("Which complaints came, and which changes waited for a second signature. A resident whose complaint the tray lacks is asked to write again.")
 	if got.IsPilot {
 		say("Which cities joined or left. All invitations have ended. Invite a missing city again, and remove one that had left.")
 		say("Any root.json that is not in the folder secretariat. Its readers must confirm the pilot anew.")

@@ -12,15 +12,17 @@ import (
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/node/service"
 )
 
-// folderRestore holds the flags with which restore brings back a pilot that has backed itself up.
+// folderRestore holds the flags with which restore brings back a node that has backed itself up.
 type folderRestore struct {
 	dir, sheetFile, desksOf, rootKeys, logsFrom string
 }
 
 func (f *folderRestore) flags(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&f.dir, "dir", "", "restore a pilot's own backup into this new `folder`")
+	cmd.Flags().StringVar(&f.dir, "dir", "", "restore the node into this new `folder`")
 	cmd.Flags().StringVar(&f.sheetFile, "sheet", "", "read the backup's sheet from this `file` (default: ask for its two lines)")
 	cmd.Flags().StringVar(&f.desksOf, "desks-of", "", "take the desks of this earlier `day`, or none")
 	cmd.Flags().StringVar(&f.rootKeys, "root-keys", "", "take the root keys from this `folder`")
@@ -29,8 +31,9 @@ func (f *folderRestore) flags(cmd *cobra.Command) {
 
 func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder string, receipts []string) error {
 	if f.dir == "" {
-		return app.Usage(fmt.Errorf("the restore from %s needs a new folder for the pilot", folder), "name it with --dir")
+		return app.Usage(fmt.Errorf("the restore from %s needs a new folder for the node", folder), "name it with --dir")
 	}
+	f.dir = serviceDir(f.dir)
 	if err := checkServiceReaches(ctx, f.dir, folder); err != nil {
 		return err
 	}
@@ -44,7 +47,7 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 	}
 	report, end := a.Progress("restoring logs")
 	options.Backup, options.Receipts, options.Progress = f.logsFrom, receipts, report
-	got, err := backup.Restore(ctx, backup.Restoring{Folder: folder, Dir: f.dir, Sheet: sheet, Desks: servedDesks(), DesksOf: f.desksOf, RootKeysFrom: f.rootKeys,
+	got, err := backup.Restore(ctx, backup.Restoring{Folder: folder, Dir: f.dir, IsPackaged: service.Find(f.dir) != nil, Sheet: sheet, Desks: servedDesks(), DesksOf: f.desksOf, RootKeysFrom: f.rootKeys,
 		Passphrase: r.passphrase, Rescue: options})
 	end()
 	if err != nil {
@@ -58,7 +61,10 @@ func (f *folderRestore) run(ctx context.Context, a *app.App, r *rescuing, folder
 
 // report says what is restored. address is empty unless it is new.
 func (f *folderRestore) report(a *app.App, r *rescuing, got *backup.Restored, folder, address string) error {
-	warnIfDesksCantRun(a, pilot.ConfigFile(f.dir))
+	warnIfDesksCantRun(a, got.File)
+	if got.Restored == nil || !got.IsPilot {
+		a.NoEffect("passphrase-file", "only a pilot's restore needs root keys")
+	}
 	if address != "" {
 		noteDesksStay(a, f.dir)
 	}
@@ -68,12 +74,51 @@ func (f *folderRestore) report(a *app.App, r *rescuing, got *backup.Restored, fo
 	if !got.Desks.IsZero() {
 		a.Say("%s\n", a.Fit("Restored the served desks as they were at "+condition.Time(got.Desks)+". Their officers log in again, and repeat what they have done since."))
 	}
-	if got.Restored == nil {
-		a.Say("Restored the keys and settings. This pilot has become an alliance, so no loss is\ndeclared: its partners have the logs. Never start the old machine again. Next:\n  cityproof-node recover-host --dir %s", app.ShellWord(f.dir))
+
+	start := "cityproof-node run --config " + app.ShellWord(got.File)
+	if service.Find(f.dir) != nil || got.File == pilot.ConfigFile(f.dir) {
+		start = startCommand(f.dir)
+	}
+	aboutBackup := "Keep " + folder + " mounted: the node goes on backing up there, with the same sheet."
+	if got.Restored != nil {
+		for _, log := range append([]*rescue.Restored{got.Restored}, got.MoreLone...) {
+			sayRestored(a, log, got.File, address, aboutBackup, start)
+		}
+	}
+	if got.Host == nil && got.Members == nil {
 		return nil
 	}
-	sayRestored(a, got.Restored, pilot.ConfigFile(f.dir), address, "Keep "+folder+" mounted: the pilot goes on backing up there, with the same sheet.", startCommand(f.dir))
+
+	a.Say("%s\n", a.Fit("Restored the keys, the settings and the tray. No loss is declared, because the alliance's mirrors have all that was final. Never start the old machine again. "+aboutBackup))
+	if got.Host != nil {
+		sayRecovered(a, got.Host, got.Recovery, start)
+	}
+	for _, m := range got.Members {
+		sayRekeyed(a, m, start)
+	}
 	return nil
+}
+
+// sayRekeyed lists the steps by which a member's log comes back.
+func sayRekeyed(a *app.App, m rescue.Rekeyed, start string) {
+	say := func(text string) { a.Say("%s", term.Hang("- ", text, a.Width())) }
+	change := "cityproof member change --city " + m.City + " --root " + app.ShellWord(m.Root)
+	for _, file := range m.Keys {
+		change += " --new " + app.ShellWord(file)
+	}
+
+	a.Say("%s", a.Fit(m.City+" has new keys for its log, its witness and its mirror, because nobody knows what the old ones signed last. Next:"))
+	if m.IsFollower {
+		say("If this node only keeps a copy, just start it. If it has asked to be a partner, and is none yet, let it ask again.")
+	}
+	say("Two of its officers enter the new keys:")
+	a.Say("  %s --key OFFICER-1.key --key OFFICER-2.key", change)
+	a.Say("- Start the node, which then fetches its log: %s", start)
+	if m.IsWitness {
+		say("It is a witness, so the root holders sign a new root.json. Its draft comes from:")
+		a.Say("  cityproof alliance next-root --update %s", m.City)
+	}
+	say("Officers send what was not final yet with cityproof resend, and confirm each table's card at its next import.")
 }
 
 // needSheet reads a sheet's file, or asks for its lines.

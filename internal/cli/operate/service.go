@@ -14,8 +14,13 @@ import (
 	"github.com/cityproof/cityproof/internal/node/service"
 )
 
-// handOverAgain is the command that repeats handOver.
-const handOverAgain = "cityproof-node pilot --dir " + service.Home + " --no-start"
+// handOverAgain returns the command that repeats handOver.
+func handOverAgain(cfg *config.Config) string {
+	if cfg.Cities == "" {
+		return "cityproof-node set-backup --dir " + service.Home
+	}
+	return "cityproof-node pilot --dir " + service.Home + " --no-start"
+}
 
 // serviceForRoot returns the packaged service if root works in its folder, and otherwise nil.
 func serviceForRoot(dir string) *service.Service {
@@ -49,7 +54,7 @@ func checkServiceReaches(ctx context.Context, dir, backup string) error {
 	return nil
 }
 
-// handOver gives the packaged service the files and the rights that the pilot needs, if dir is its folder,
+// handOver gives the packaged service the files and the rights that its node needs, if dir is its folder,
 // or warns that only root can. A running service has new rights only after a restart.
 func handOver(ctx context.Context, a *app.App, dir string) (hasNewRights bool, _ error) {
 	packaged := service.Find(dir)
@@ -62,17 +67,17 @@ func handOver(ctx context.Context, a *app.App, dir string) (hasNewRights bool, _
 	}
 	hadRights := packaged.HasRights(cfg)
 	if os.Geteuid() != 0 {
-		if !hadRights {
-			a.Note("warning: the service lacks rights that this pilot needs. Run this as root:\n  %s", handOverAgain)
+		if !hadRights && !packaged.NeedsOnlyItsUnit(cfg) {
+			a.Note("warning: the service lacks rights that this node needs. Run this as root:\n  %s", handOverAgain(cfg))
 		}
 		return false, nil
 	}
 	err = packaged.HandOver(ctx, cfg)
 	if unwritable, ok := errors.AsType[*service.UnwritableError](err); ok {
-		a.Note("%s", term.Hang("warning: ", term.Line(unwritable.Error())+". The pilot can run, but makes no backup. "+unwritable.Advice+" Then run:", a.Width()))
-		a.Note("  %s\n  systemctl try-restart cityproof-node", handOverAgain)
+		a.Note("%s", term.Hang("warning: ", term.Line(unwritable.Error())+". The node can run, but makes no backup. "+unwritable.Advice+" Then run:", a.Width()))
+		a.Note("  %s\n  systemctl try-restart cityproof-node", handOverAgain(cfg))
 	} else if err != nil {
-		return false, app.Refused(fmt.Errorf("handing the pilot to the service: %w", err), "all else is done. Mend this, and run: "+handOverAgain)
+		return false, app.Refused(fmt.Errorf("handing the node to the service: %w", err), "all else is done. Mend this, and run: "+handOverAgain(cfg))
 	}
 	return !hadRights, nil
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,10 +19,13 @@ import (
 	"github.com/cityproof/cityproof/internal/desk/gate"
 	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/owner"
+	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/wake"
+	"github.com/cityproof/cityproof/internal/office"
 )
 
 // servedDesks lets package backup save and restore a gate's folder.
@@ -38,7 +42,7 @@ func servedDesks() backup.Desks {
 	}
 }
 
-// backupFlags give a pilot the folder into which it backs itself up.
+// backupFlags give a node the folder into which it backs itself up.
 type backupFlags struct {
 	folder, sheetFile string
 	newSheet          bool
@@ -86,13 +90,17 @@ func (b *backupFlags) try(ctx context.Context, dir string) error {
 	if err := checkServiceReaches(ctx, dir, b.folder); err != nil {
 		return err
 	}
-	if err := backup.Try(b.folder, dir); err != nil {
+	err := backup.Try(b.folder, dir)
+	if errors.As(err, new(*office.Error)) {
+		return err
+	}
+	if err != nil {
 		return app.Refused(err, "nothing was changed; name an empty folder on another disk, which is mounted and which you may write")
 	}
 	if b.sheetFile == "" {
 		return nil
 	}
-	_, err := os.Lstat(b.sheetFile)
+	_, err = os.Lstat(b.sheetFile)
 	switch {
 	case backup.IsWithin(b.sheetFile, b.folder):
 		err = errors.New("the sheet must not lie in the backup that it opens")
@@ -116,7 +124,7 @@ func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
 
 // decline saves the operator's no. The sheet stays valid, for what is saved and for a later folder.
 func decline(a *app.App, dir string) error {
-	file := pilot.ConfigFile(dir)
+	file := backup.ConfigFile(dir)
 	before, err := config.LoadFile(file)
 	if err == nil {
 		err = config.Edit(file, map[string]any{"backup.folder": config.NoBackup})
@@ -135,13 +143,17 @@ func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
 	if b.folder == config.NoBackup {
 		return decline(a, dir)
 	}
+	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
 	isHandedOver, sheetFile := false, ""
 	give := func(sheet string) (_ string, err error) {
 		isHandedOver = true
 		sheetFile, err = b.showSheet(a, dir, sheet)
 		return sheetFile, err
 	}
-	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: give, Desks: servedDesks(), Now: a.Now})
+	lacks, err := backup.SetUp(ctx, backup.Setup{Dir: dir, Folder: b.folder, NewSheet: b.newSheet, HandOver: give, Warn: warn, Desks: servedDesks(), Now: a.Now})
+	if errors.As(err, new(*office.Error)) {
+		return err
+	}
 	if err != nil {
 		hint := "the backup and its sheet are as they were; mend this and run the command again"
 		if isHandedOver && b.showsSheet(a) {
@@ -153,15 +165,14 @@ func (b *backupFlags) setUp(ctx context.Context, a *app.App, dir string) error {
 		a.Say("%s", a.Fit("The backup's sheet is in "+sheetFile+". Print it, and then delete that file. No restore works without the sheet."))
 	}
 	if !isHandedOver {
-		a.NoEffect("sheet", "the pilot keeps its sheet; cityproof-node set-backup --new-sheet makes another")
+		a.NoEffect("sheet", "the node keeps its sheet; cityproof-node set-backup --new-sheet makes another")
 	}
-	warn := func(text string) { a.Note("%s", term.Hang("warning: ", text, a.Width())) }
 	if backup.SharesDisk(b.folder, dir) {
-		warn(b.folder + " is on the same disk as the pilot, so both would be lost together. If another disk belongs there, it is not mounted.")
+		warn(b.folder + " is on the same disk as the node, so both would be lost together. If another disk belongs there, it is not mounted.")
 	}
 	if lacks != nil {
 		warn(lacks.Error())
-		if cfg, unread := config.LoadFile(pilot.ConfigFile(dir)); unread == nil {
+		if cfg, unread := config.LoadFile(backup.ConfigFile(dir)); unread == nil {
 			awaitCondition(ctx, cfg, condition.BackupFailed, 15*time.Second)
 		}
 	}
@@ -182,60 +193,121 @@ func (b *backupFlags) showSheet(a *app.App, dir, sheet string) (file string, _ e
 			return "", err
 		}
 	}
-	return cmp.Or(b.sheetFile, filepath.Join(dir, backup.SheetFile)), nil
+	return cmp.Or(b.sheetFile, filepath.Join(homeIn(dir), backup.SheetFile)), nil
 }
 
 func setBackupCommand(a *app.App) *cobra.Command {
 	var b backupFlags
 	cmd := &cobra.Command{
 		Use:   "set-backup [FOLDER] [--dir DIR]",
-		Short: "Give a pilot a folder to back itself up into, or a new sheet",
-		Long: `The pilot then keeps its logs, keys, settings and served desks in that folder.
-It may run meanwhile. Keys and desks are encrypted, and only the sheet that this
-command hands over once can open them. Another folder keeps the same sheet.
+		Short: "Give a node a folder to back itself up into, or a new sheet",
+		Long: `The node then keeps its logs, keys, settings, complaints and served desks in that
+folder. It may run meanwhile. All but the logs is encrypted, and only the sheet
+that this command hands over once can open it.
 
-The word none, in place of the folder, says that the pilot shall not back itself
+Another folder moves the backup there, and empties the former one. The sheet
+stays. The folder of an earlier release's backup loses its old files once the new
+ones are whole.
+
+The word none, in place of the folder, says that the node shall not back itself
 up. At a public address, status otherwise lists a missing backup as a fault.
 
 --new-sheet is for a sheet that is lost. The copies are encrypted anew, and older
 ones are deleted. Root keys that have left the server must come back for that.`,
-		Example: "  cityproof-node set-backup /mnt/other-disk --dir pilot\n  cityproof-node set-backup --new-sheet --dir pilot",
+		Example: "  cityproof-node set-backup /mnt/other-disk --dir node\n  cityproof-node set-backup --new-sheet --dir pilot",
 		Args:    cobra.MaximumNArgs(1),
 	}
 	dir := new(string)
-	dirFlag(cmd, dir)
+	nodeDirFlag(cmd, dir)
 	cmd.Flags().BoolVar(&b.newSheet, "new-sheet", false, "make a new sheet, which ends the earlier one")
 	b.sheetFlag(cmd.Flags())
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		cfg, err := config.Load(pilot.ConfigFile(*dir))
-		if err != nil {
-			return app.Usage(err, "give the --dir of cityproof-node pilot, as the user who runs it")
-		}
-		if err := owner.Check(filepath.Dir(pilot.ConfigFile(*dir))); err != nil && serviceForRoot(*dir) == nil {
-			return app.Refused(err, "nothing was changed")
-		}
-		b.folder = cfg.Backup.Folder
 		if len(args) > 0 {
 			b.folder = args[0]
 		}
-		if b.folder == "" || cfg.Cities == "" {
-			return app.Usage(errors.New("this needs a pilot, and a folder for its backup"), "cityproof-node set-backup --help has examples")
-		}
-		if err := b.try(cmd.Context(), *dir); err != nil {
-			return err
-		}
-		changing := beginPilotChange(*dir)
-		failure := b.setUp(cmd.Context(), a, *dir)
-		// Root may have written files before a failure, and the service may be running.
-		if err := errors.Join(failure, changing.putInForce(cmd.Context(), a)); err != nil {
-			return err
-		}
-		if b.folder == config.NoBackup {
-			a.Say("The pilot does not back itself up, as you have chosen.")
-			return nil
-		}
-		a.Say("While it runs, the pilot backs itself up into %s.\nTo see that it does: cityproof-node check-backups --dir %s", b.folder, app.ShellWord(*dir))
-		return nil
+		return b.run(cmd.Context(), a, serviceDir(*dir))
 	}
 	return cmd
+}
+
+// run is the command set-backup.
+func (b *backupFlags) run(ctx context.Context, a *app.App, dir string) error {
+	file := backup.ConfigFile(dir)
+	cfg, err := config.Load(file)
+	if err != nil {
+		return app.Usage(err, "give --dir the folder with the node's node.yaml, or that of the pilot, as the user who runs it")
+	}
+	if err := owner.Check(filepath.Dir(file)); err != nil && serviceForRoot(dir) == nil {
+		return app.Refused(err, "nothing was changed")
+	}
+	if host := hostOfTown(cfg); host != "" {
+		return app.Usage(fmt.Errorf("%s is a town of a pilot, whose backup has it", cfg.Members[0].City), "give --dir "+app.ShellWord(host))
+	}
+	b.folder = cmp.Or(b.folder, cfg.Backup.Folder)
+	if b.folder == "" {
+		return app.Usage(errors.New("this needs a folder for the backup"), "cityproof-node set-backup --help has examples")
+	}
+	if err := b.try(ctx, dir); err != nil {
+		return err
+	}
+
+	changing := beginChange(dir, file)
+	failure := b.setUp(ctx, a, dir)
+	// Root may have written files before a failure, and the service may be running.
+	if err := errors.Join(failure, changing.putInForce(ctx, a)); err != nil {
+		return err
+	}
+	if b.folder == config.NoBackup {
+		a.Say("The node does not back itself up, as you have chosen.")
+		return nil
+	}
+
+	a.Say("While it runs, the node backs itself up into %s.\nTo see that it does: cityproof-node check-backups --dir %s", b.folder, app.ShellWord(dir))
+	if cfg.Store.IsSet() {
+		a.Say("%s", a.Fit("Only the writer saves. Give each other machine this folder, the setting backup of this node.yaml, and the file keys/backup.key."))
+	}
+	sayOfEarlierBackup(ctx, a, cfg, b.folder)
+	return nil
+}
+
+// homeIn returns backup.Home of the node that --dir names, in the words of that flag where it can.
+func homeIn(dir string) string {
+	cfg, err := config.LoadFile(backup.ConfigFile(dir))
+	if err != nil || backup.IsWithin(dir, backup.Home(cfg)) && backup.IsWithin(backup.Home(cfg), dir) {
+		return dir
+	}
+	return backup.Home(cfg)
+}
+
+// hostOfTown returns the folder of the pilot that serves a node's folder as one of its towns, or "".
+func hostOfTown(cfg *config.Config) string {
+	own := filepath.Dir(cfg.File())
+	above := filepath.Dir(filepath.Dir(own))
+	host, err := config.LoadFile(pilot.ConfigFile(above))
+	if err != nil {
+		return ""
+	}
+
+	folders, _ := host.CityFolders() // It may be no pilot.
+	if !slices.Contains(folders.Served, own) {
+		return ""
+	}
+	return above
+}
+
+// sayOfEarlierBackup waits a while for a running node to replace the backup of an earlier release.
+func sayOfEarlierBackup(ctx context.Context, a *app.App, cfg *config.Config, dir string) {
+	if admin.EarlierBackupFiles(dir) == nil {
+		return
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, time.Minute)
+	defer cancel()
+	for ; ctx.Err() == nil && isRunning(cfg); wake.Wait(ctx, time.Second/5, nil) {
+		if admin.EarlierBackupFiles(dir) == nil {
+			a.Say("The new backup is whole, so the files of the earlier one are deleted.")
+			return
+		}
+	}
+	a.Say("%s", a.Fit("The files of the earlier backup stay until the node has run, and has saved everything. It then deletes them."))
 }

@@ -23,7 +23,7 @@ type DamagedError struct {
 
 // Error implements error.
 func (e *DamagedError) Error() string {
-	return "the stored log is damaged (run fsck --deep, then restore from a backup or a mirror): " + e.Detail
+	return "the stored log is damaged (run fsck --deep, then move the data aside, so that the node restores them from its backup or the mirrors): " + e.Detail
 }
 
 // damaged converts an entrystore.DamagedError to a *DamagedError. It returns other errors unchanged.

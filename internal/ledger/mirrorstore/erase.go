@@ -24,6 +24,31 @@ func (l *Log) Erase(ctx context.Context, notices []Notice, attachments func(body
 	return l.purge(ctx)
 }
 
+// EraseLike erases what the log's own node has erased, whatever notices the copy has. erased gives the index of the
+// notice for each body. It is for a node's backup, and otherwise like Erase.
+func (l *Log) EraseLike(ctx context.Context, erased map[[sha256.Size]byte]uint64, attachments func(body []byte) [][sha256.Size]byte) error {
+	for body, notice := range erased {
+		if err := l.removeUnjudged(body, notice, attachments); err != nil {
+			return fmt.Errorf("erasing %x: %w", body, err)
+		}
+	}
+	return l.purge(ctx)
+}
+
+func (l *Log) removeUnjudged(body [sha256.Size]byte, notice uint64, attachments func(body []byte) [][sha256.Size]byte) error {
+	l.files.Lock()
+	defer l.files.Unlock()
+
+	by, isErased, err := l.ErasedBy(body)
+	if err != nil || isErased && by == notice {
+		return err
+	}
+
+	n := Notice{Index: notice}
+	n.Body = body
+	return l.markErased(n, attachments)
+}
+
 // Drop takes a body and its attachments off the disk without a notice. It is for the copy of a log that goes on
 // elsewhere, when a notice there has erased the body.
 func (l *Log) Drop(ctx context.Context, sum [sha256.Size]byte, attachments func(body []byte) [][sha256.Size]byte) error {
@@ -58,6 +83,11 @@ func (l *Log) remove(n Notice, attachments func(body []byte) [][sha256.Size]byte
 	if ok, err := l.applies(n); !ok {
 		return err
 	}
+	return l.markErased(n, attachments)
+}
+
+// markErased deletes a notice's body, and the attachments that only it names. The caller holds l.files.
+func (l *Log) markErased(n Notice, attachments func(body []byte) [][sha256.Size]byte) error {
 	body, stored, err := l.get(l.fileKey(Body, n.Body))
 	if err != nil {
 		return err

@@ -24,7 +24,7 @@ func (d *DB) wayOut() string {
 	if d.copies {
 		return "check the disk: these are copies, and all of them are fetched again"
 	}
-	return "check the disk, stop the node, move " + d.dir + " away and start it: in an alliance all comes back from the mirrors; else restore a backup"
+	return "check the disk, stop the node, move " + d.dir + " away and start it: all comes back from its backup, or in an alliance from the mirrors"
 }
 
 // markDamaged is called with Pebble's locks held, so it stays clear of Pebble and of the fence.

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"log/slog"
 	"path/filepath"
-	"slices"
 	"sync"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -159,9 +158,8 @@ type DB struct {
 	roomMu    sync.Mutex
 	sinceRoom int
 
-	// purgeMu lets one Purge run at a time, and guards purgeHolds.
-	purgeMu    sync.Mutex
-	purgeHolds int
+	// purgeMu lets one Purge run at a time.
+	purgeMu sync.Mutex
 
 	// wedged is set when Pebble panicked inside a commit: it may hold its locks for ever, so Close leaves it alone.
 	wedgedMu sync.Mutex // guards wedged
@@ -283,7 +281,7 @@ func (d *DB) openPebble(log *slog.Logger, mustExist bool) (err error) {
 			return fmt.Errorf("opening the database %s: %w", path, errors.Join(ErrNoDatabase, err))
 		}
 		if pebble.IsCorruptionError(err) {
-			return fmt.Errorf("the database %s is damaged: restore it from a backup or from a mirror: %w", path, err)
+			return fmt.Errorf("the database %s is damaged: move it aside and start the node, which restores it from its backup or the mirrors: %w", path, err)
 		}
 		return fmt.Errorf("opening the database %s: %w", path, err)
 	}
@@ -446,58 +444,6 @@ func (d *DB) waitForRoom(n int) error {
 			return d.fence.err()
 		}
 	}
-}
-
-// Checkpoint writes a consistent copy of the data directory to destDir, which must not exist, while the database is in
-// use. Tables are hard links where the file system allows. FORMAT is written last: without it, Open refuses the copy. A
-// database that has halted gives no backup: Pebble's picture of the disk is not what is on it.
-func (d *DB) Checkpoint(destDir string) error {
-	if err := d.fence.err(); err != nil {
-		return fmt.Errorf("writing a backup: %w", err)
-	}
-	if _, err := d.fs.Stat(destDir); err == nil {
-		return fmt.Errorf("writing a backup: %s exists already: choose a new directory", destDir)
-	}
-	if d.fence.inside(destDir) {
-		return fmt.Errorf("writing a backup: %s is inside the database", destDir)
-	}
-	// The newest signed head is a Note, which may not have reached the disk yet.
-	if err := d.pebble.Checkpoint(d.fs.PathJoin(destDir, pebbleName), pebble.WithFlushedWAL()); err != nil {
-		return fmt.Errorf("writing a backup to %s: %w", destDir, err)
-	}
-	if err := d.fence.err(); err != nil {
-		return fmt.Errorf("writing a backup: %w", err)
-	}
-	if err := d.copyEntries(d.fs.PathJoin(destDir, entriesName)); err != nil {
-		return fmt.Errorf("writing a backup to %s: %w", destDir, err)
-	}
-	if err := writeFormat(d.fs, destDir); err != nil {
-		return fmt.Errorf("writing a backup: %w", err)
-	}
-	return nil
-}
-
-// copyEntries copies the entry files, after the database that says how far they count. All but the last are full and never
-// written again, so a link will do; the last one may grow meanwhile, and the copy must not.
-func (d *DB) copyEntries(destDir string) error {
-	names, err := d.fs.List(d.EntriesDir())
-	if err != nil {
-		return err
-	}
-	if err := makeDir(d.fs, destDir); err != nil {
-		return err
-	}
-	slices.Sort(names)
-	for i, name := range names {
-		copyFile := vfs.LinkOrCopy
-		if i == len(names)-1 {
-			copyFile = vfs.Copy
-		}
-		if err := copyFile(d.fs, d.fs.PathJoin(d.EntriesDir(), name), d.fs.PathJoin(destDir, name)); err != nil {
-			return err
-		}
-	}
-	return syncDir(d.fs, destDir)
 }
 
 // Close closes the database and gives up the lock. Every snapshot, iterator and batch must be closed before. It returns

@@ -266,47 +266,6 @@ func TestDamagedTableIsAnError(t *testing.T) {
 	}
 }
 
-func TestCheckpointOpensAndIsWhole(t *testing.T) {
-	dir := t.TempDir()
-	db := open(t, filepath.Join(dir, "data"), pebbledb.Options{})
-	if err := put(db, "mone", "1"); err != nil {
-		t.Fatal(err)
-	}
-	backup := filepath.Join(dir, "deep", "backup")
-	if err := db.Checkpoint(backup); err != nil {
-		t.Fatal(err)
-	}
-	if err := put(db, "mtwo", "2"); err != nil {
-		t.Fatal(err)
-	}
-	wantError(t, db.Checkpoint(backup), "exists already")
-	wantError(t, db.Checkpoint(filepath.Join(dir, "data", "pebble", "in")), "inside the database")
-	closeDB(t, db)
-	copied := open(t, backup, pebbledb.Options{})
-	defer closeDB(t, copied)
-	if got, err := copied.Get([]byte("mone")); err != nil || string(got) != "1" {
-		t.Errorf("Get = %q, %v", got, err)
-	}
-	if _, err := copied.Get([]byte("mtwo")); !errors.Is(err, pebble.ErrNotFound) {
-		t.Errorf("Get of a later key = %v", err)
-	}
-}
-
-func TestFailedBackupDoesNotHalt(t *testing.T) {
-	full := errorfs.InjectorFunc(func(op errorfs.Op) error {
-		if strings.HasPrefix(op.Path, "backup") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
-			return errors.New("no space left on device")
-		}
-		return nil
-	})
-	db := open(t, "data", pebbledb.Options{FS: errorfs.Wrap(vfs.NewMem(), full)})
-	defer closeDB(t, db)
-	wantError(t, db.Checkpoint("backup"), "no space left")
-	if err := put(db, "mkey", "x"); err != nil {
-		t.Errorf("write after a failed backup = %v", err)
-	}
-}
-
 // Opening flushes what the last run left in its log. The node must exit, so that its supervisor tries again.
 func TestOpenOnAFullDiskFails(t *testing.T) {
 	testenv.Variant(t)

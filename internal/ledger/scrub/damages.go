@@ -58,7 +58,7 @@ func (d *Damages) add(id, what string, key bool) {
 	d.next++
 	d.total++
 	d.logger.Error("stored data are damaged: the node refuses declarations and tries to fetch the damaged part from mirrors; if that does not help soon, "+
-		"stop the node, list the damage with cityproof-node fsck --deep, move its data directory away, and start it again; a city in no alliance must first restore a backup", slog.String("damaged", what))
+		"stop the node, list the damage with cityproof-node fsck --deep, move its data directory away, and start it again; it refills the log from its backup or the mirrors", slog.String("damaged", what))
 	select {
 	case d.news <- struct{}{}:
 	default: // a wake-up is already pending
@@ -138,5 +138,5 @@ func (d *Damages) Reason() string {
 		more = fmt.Sprintf(", and %d more (see the node's log)", n)
 	}
 	return fmt.Sprintf("stored data are damaged: %s%s. Readers are served, except for what is damaged. "+
-		"The node tries to fetch it from mirrors. If that does not help: stop the node, list the damage with cityproof-node fsck --deep, move its data directory away, and start it again; a city in no alliance must first restore a backup", first.what, more)
+		"The node tries to fetch it from mirrors. If that does not help: stop the node, list the damage with cityproof-node fsck --deep, move its data directory away, and start it again; it refills the log from its backup or the mirrors", first.what, more)
 }

@@ -17,7 +17,7 @@ func (r Role) Purpose() (use, ifLost string) {
 		return "admits members, together with a colleague's key.", "If it is lost or stolen, the root holders replace it with cityproof alliance next-root."
 	case Log:
 		return "signs every checkpoint of the log. A log has two such keys: Ed25519 and ML-DSA-44.",
-			"If it is lost, put it back from its safe copy; without one a lone log ends, and a member's log gets new keys (cityproof-node help runbook#when-something-is-lost). " +
+			"If it is lost, put it back from the node's backup; without one a lone log ends, and a member's log gets new keys (cityproof-node help runbook#when-something-is-lost). " +
 				"If it is stolen, stop the node and tell everybody who reads the log. In an alliance, replace both with cityproof member change --new."
 	case Witness:
 		return "cosigns the checkpoints of other logs.", "If it is lost or stolen, or state/witness is lost, " + change + " It counts from the next root.json on."

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -82,4 +83,23 @@ func (t *Tray) tickets() (out []ticket.Ticket, err error) {
 		}
 	}
 	return out, err
+}
+
+// Files returns the names of the complaints' files below a tray's folder, with slashes.
+func Files(dir string) (names []string, _ error) {
+	all, err := New(Options{Dir: dir}).tickets()
+	for _, k := range all {
+		names = append(names, name(k))
+	}
+	return names, err
+}
+
+// HasText reports whether the tray in a folder holds the text of a complaint about a record.
+func HasText(dir string, about declaration.Subject, hash ticket.Hash) bool {
+	t := New(Options{Dir: dir})
+	days, _ := t.days() // What can't be read is of no use to the city either.
+	return slices.ContainsFunc(days, func(day time.Time) bool {
+		info, err := os.Stat(t.path(ticket.Ticket{Item: ticket.Item{About: about, Hash: hash}, Day: day}))
+		return err == nil && info.Size() > 0
+	})
 }

@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/cityproof/cityproof/internal/audit/network"
 	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger"
@@ -23,122 +22,6 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
-
-// BackedUp says what a backup did.
-type BackedUp struct {
-	Size   uint64 `json:"size"` // of the log in the backup
-	Root   string `json:"root"`
-	Copied int64  `json:"bytes_copied"`
-	Kept   int64  `json:"bytes_kept"` // of the backup before, not copied again
-}
-
-// Backup copies a member's data, trust.json, cards and stop list into dir, even while the node runs.
-// If dir holds an earlier backup, only new files are copied. The new backup replaces the old one only
-// once it is complete and verified, so dir always holds one of the two.
-//
-// Keys and state are left out on purpose: keys have their own safe copy, and a restored state would
-// let the log sign a second history. progress, if set, receives the bytes done and the total.
-func Backup(ctx context.Context, on network.Network, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (*BackedUp, error) {
-	out, err := backup(ctx, on, m, dir, progress, logger)
-	if err != nil {
-		return nil, fmt.Errorf("backing up: %w", err)
-	}
-	return out, nil
-}
-
-func backup(ctx context.Context, on network.Network, m config.Member, dir string, progress func(done, total uint64), logger *slog.Logger) (_ *BackedUp, err error) {
-	// Opening a missing database would create it, and the empty backup would look like a real one.
-	if _, serr := os.Stat(filepath.Join(m.Data, "FORMAT")); serr != nil {
-		return nil, fmt.Errorf("%s holds no data: %w", m.Data, serr)
-	}
-	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
-		return nil, err
-	}
-	b, err := openBackupDir(dir)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, b.root.Close()) }()
-	lock, err := b.lock()
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, durable.CloseLocked(lock)) }()
-	if err := cmp.Or(b.tidy(), b.checkPlain()); err != nil {
-		return nil, err
-	}
-	// Data are worth saving even if the state is lost.
-	note, _ := signingkey.ReadLastSigned(m.State)
-	signed, _ := lastSize(note)
-	from, done, running, err := borrowCheckpoint(ctx, on, m)
-	if err != nil {
-		return nil, err
-	}
-	if running {
-		defer done()
-	} else {
-		db, derr := pebbledb.Open(m.Data, pebbledb.Options{Logger: logger})
-		if derr != nil {
-			return nil, derr
-		}
-		defer func() { err = errors.Join(err, db.Close()) }()
-		var remove func() error
-		if from, remove, err = makeCheckpoint(m, db); err != nil {
-			return nil, err
-		}
-		defer func() { err = errors.Join(err, remove()) }()
-	}
-	source := filepath.Join(from, "data")
-	size, root, err := headOf(source, logger)
-	if err != nil {
-		return nil, err
-	}
-	if err := b.checkSameLog(ctx, source, logger); err != nil {
-		return nil, err
-	}
-	out := &BackedUp{Size: size, Root: root.String()}
-	if out.Copied, out.Kept, err = b.copy(ctx, source, progress); err != nil {
-		return nil, err
-	}
-	mended, err := b.checkNew(ctx, source, size, root, logger)
-	if err != nil {
-		return nil, errors.Join(err, b.root.RemoveAll(backupNew))
-	}
-	switch err = b.commit(m.Trust); {
-	case err != nil:
-	case size < signed:
-		err = fmt.Errorf("the backup has %d entries, but %d are signed: the node's data are old or damaged", size, signed)
-	case mended: // Nobody reads the output of a job that succeeds.
-		err = fmt.Errorf("the node's entries are damaged. The new backup of size %d is whole, because the last one had those entries: restore it", size)
-	default:
-		err = b.copyTray(m)
-	}
-	return out, err
-}
-
-// checkNew checks the new copy of source, which has this size and root. If the node's own entries
-// are damaged, it takes them from the earlier backup.
-func (b *backupDir) checkNew(ctx context.Context, source string, size uint64, root proof.Hash, logger *slog.Logger) (mended bool, err error) {
-	switch gotSize, gotRoot, err := headOf(b.at(backupNew), logger); {
-	case err != nil:
-		return false, fmt.Errorf("the copy can't be opened: %w", err)
-	case gotSize != size || gotRoot != root:
-		return false, fmt.Errorf("the copy has size %d and root %s, want %d and %s", gotSize, gotRoot, size, root)
-	}
-	if err = checkCopy(ctx, b.at(backupNew), logger); err == nil || ctx.Err() != nil {
-		return false, err
-	}
-	if checkCopy(ctx, source, logger) == nil {
-		return false, fmt.Errorf("%w, although the node's data are whole. The disk of %s is at fault: back up to another one", err, b.path)
-	}
-	if err = b.mendEntries(); err == nil {
-		err = checkCopy(ctx, b.at(backupNew), logger)
-	}
-	if err != nil {
-		return false, fmt.Errorf("%w, so nothing in %s was replaced. See cityproof-node help runbook#cityproofdamage", err, b.path)
-	}
-	return true, nil
-}
 
 // ErrUnsigned says that a backup has entries that the log has never signed.
 var ErrUnsigned = errors.New("the backup has entries that this log has never signed")
@@ -169,7 +52,7 @@ type RestoreOptions struct {
 	Beside string
 }
 
-// Restore copies a backup into the member's data directory, which must be absent or empty, and
+// Restore copies a folder that the command backup wrote up to 0.9.0 into the member's data directory, which must be absent or empty, and
 // checks that it opens. If the backup is older than the last signed checkpoint, the log starts
 // read-only. If it is longer, the node would sign the further entries unchecked, so Restore returns
 // ErrUnsigned unless TakeUnsigned is set. What is known to be erased since is left out. The result

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -45,101 +44,52 @@ func grow(t *testing.T, data string, size uint64) {
 	}
 }
 
-// TestInterruptedBackupsLeaveAWholeOne goes through what a backup leaves when it ends between any
-// two of its steps.
-func TestInterruptedBackupsLeaveAWholeOne(t *testing.T) {
+// The command backup of an earlier release may have been killed between any two of its steps.
+func TestInterruptedBackupRestoresItsWholeCopy(t *testing.T) {
 	testenv.Variant(t)
-	for name, tc := range map[string]struct {
-		interrupt func(b *backupDir) error
-		size      uint64 // of the whole one
-	}{
-		"while copying": {func(b *backupDir) error {
-			return errors.Join(os.MkdirAll(filepath.Join(b.at(backupNew), "pebble"), 0o700), os.WriteFile(filepath.Join(b.at(backupNew), "pebble", "000004.sst"), []byte("half"), 0o600))
-		}, 5},
-		"copied": {func(b *backupDir) error { return os.CopyFS(b.at(backupNew), os.DirFS(b.at("data"))) }, 5},
-		"after the old one went aside": {func(b *backupDir) error {
-			return errors.Join(os.CopyFS(b.at(backupNew), os.DirFS(b.at("data"))), os.Rename(b.at("data"), b.at("data.old")))
-		}, 5},
-		"before the old one is removed": {func(b *backupDir) error { return os.CopyFS(b.at("data.old"), os.DirFS(b.at("data"))) }, 5},
+	for name, sizes := range map[string]map[string]uint64{
+		"while copying":                 {backupData: 5, backupNew: 2},
+		"after the old one went aside":  {backupOld: 5, backupNew: 9},
+		"before the old one is removed": {backupData: 5, backupOld: 3},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dir := t.TempDir()
-			m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state")}
-			if err := os.Mkdir(m.State, 0o700); err != nil {
-				t.Fatal(err)
+			from := t.TempDir()
+			for folder, size := range sizes {
+				grow(t, filepath.Join(from, folder), size)
 			}
-			grow(t, m.Data, 5)
-			to := filepath.Join(dir, "backup")
-			logger := slog.New(slog.DiscardHandler)
-			if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
-				t.Fatal(err)
-			}
-			if err := tc.interrupt(opened(t, to)); err != nil {
-				t.Fatal(err)
-			}
-			restored := filepath.Join(dir, "restored")
-			if err := opened(t, to).copyOut(restored); err != nil {
-				t.Fatal(err)
-			}
-			if size, _, err := headOf(restored, logger); err != nil || size != tc.size {
-				t.Errorf("what restore takes has size %d, %v, want %d", size, err, tc.size)
-			}
-			grow(t, m.Data, 9)
-			if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
-				t.Fatal(err)
-			}
-			if size, _, err := headOf(filepath.Join(to, "data"), logger); err != nil || size != 9 {
-				t.Errorf("the next backup has size %d, %v, want 9", size, err)
-			}
-			for _, left := range []string{backupNew, backupOld} {
-				if _, err := os.Stat(filepath.Join(to, left)); !errors.Is(err, fs.ErrNotExist) {
-					t.Errorf("%s is left: %v", left, err)
-				}
+
+			m := config.Member{Data: t.TempDir(), State: t.TempDir()}
+			got, err := Restore(t.Context(), m, from, RestoreOptions{}, slog.New(slog.DiscardHandler))
+			if err != nil || got.Size != 5 || !IsEarlierBackup(from) {
+				t.Errorf("Restore = %v, %v, want size 5", got, err)
 			}
 		})
 	}
 }
 
-func TestBackupThatCannotBeWrittenLeavesTheOldOne(t *testing.T) {
-	dir := t.TempDir()
-	m := config.Member{Data: filepath.Join(dir, "data"), State: filepath.Join(dir, "state")}
-	if err := os.Mkdir(m.State, 0o700); err != nil {
+func TestRestoreFollowsNoLinkOutOfTheBackup(t *testing.T) {
+	from, secret := t.TempDir(), filepath.Join(t.TempDir(), "log.key")
+	grow(t, filepath.Join(from, backupData), 5)
+	if err := errors.Join(os.WriteFile(secret, []byte("secret"), 0o600), os.Symlink(secret, filepath.Join(from, backupData, "planted"))); err != nil {
 		t.Fatal(err)
 	}
-	grow(t, m.Data, 5)
-	to := filepath.Join(dir, "backup")
-	logger := slog.New(slog.DiscardHandler)
-	if _, err := Backup(t.Context(), nil, m, to, nil, logger); err != nil {
-		t.Fatal(err)
-	}
-	grow(t, m.Data, 9)
-	// after the first file
-	spoil := func(_, _ uint64) { _ = os.RemoveAll(filepath.Join(to, backupNew)) }
-	if _, err := Backup(t.Context(), nil, m, to, spoil, logger); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("Backup = %v, want the missing folder", err)
-	}
-	if size, _, err := headOf(filepath.Join(to, opened(t, to).current()), logger); err != nil || size != 5 {
-		t.Errorf("the old backup has size %d, %v, want 5", size, err)
-	}
-	if _, err := os.Stat(folder.CheckpointDir(m)); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("the checkpoint is left: %v", err)
+
+	m := config.Member{Data: t.TempDir(), State: t.TempDir()}
+	_, err := Restore(t.Context(), m, from, RestoreOptions{}, slog.New(slog.DiscardHandler))
+	if err == nil || !strings.Contains(err.Error(), "no regular file") {
+		t.Errorf("Restore = %v, want the link refused", err)
 	}
 }
 
-func TestStrayFilesStopNoBackupAndNoRestore(t *testing.T) {
-	dir, quiet := t.TempDir(), slog.New(slog.DiscardHandler)
-	m, to := config.Member{Data: filepath.Join(dir, "data"), State: t.TempDir()}, filepath.Join(dir, "backup")
-	for _, size := range []uint64{5, 9} {
-		grow(t, m.Data, size)
-		if _, err := Backup(t.Context(), nil, m, to, nil, quiet); err != nil {
+func TestStrayFilesStopNoRestore(t *testing.T) {
+	to, quiet := t.TempDir(), slog.New(slog.DiscardHandler)
+	grow(t, filepath.Join(to, backupData), 9)
+	for _, name := range []string{".DS_Store", "Desktop.ini", "data/Thumbs.db", "data/entries/._0.bundles", "data/pebble/desktop.ini"} {
+		if err := os.WriteFile(filepath.Join(to, name), []byte("stray"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{".DS_Store", "Desktop.ini", "data/Thumbs.db", "data/entries/._0.bundles", "data/pebble/desktop.ini"} {
-			if err := os.WriteFile(filepath.Join(to, name), []byte("stray"), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
 	}
+	m := config.Member{State: t.TempDir()}
 	m.Data = t.TempDir()
 	if err := os.WriteFile(filepath.Join(m.Data, ".DS_Store"), nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -149,21 +99,6 @@ func TestStrayFilesStopNoBackupAndNoRestore(t *testing.T) {
 	}
 	if _, err := os.Stat(filepath.Join(m.Data, "entries", "._0.bundles")); err == nil {
 		t.Error("a stray file is among the restored entries")
-	}
-}
-
-func TestSecondBackupLeavesTheFirstAlone(t *testing.T) {
-	m, first := config.Member{Data: filepath.Join(t.TempDir(), "data"), State: t.TempDir()}, opened(t, t.TempDir())
-	grow(t, m.Data, 5)
-	lock, err := first.lock()
-	if err = errors.Join(err, os.Mkdir(first.at(backupNew), 0o700)); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := Backup(t.Context(), nil, m, first.path, nil, slog.New(slog.DiscardHandler)); err == nil {
-		t.Error("a second backup ran in the same folder")
-	}
-	if _, err := os.Stat(first.at(backupNew)); errors.Join(err, lock.Close()) != nil {
-		t.Errorf("the first backup's copy is gone: %v", err)
 	}
 }
 

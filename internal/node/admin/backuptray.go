@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -18,86 +17,8 @@ import (
 	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
-// backupTray is the folder of a backup with the city's cards and stop list, named as in the tray.
-// Complaints and waiting changes are left out, because they must not outlive their terms.
+// backupTray is the folder of a backupDir with the city's cards and stop list, named as in the tray.
 const backupTray = "tray"
-
-// copyTray brings the backup's cards and stop list up to date. A damaged file replaces no earlier
-// copy, and a tray that has lost its list or all its cards removes none.
-func (b *backupDir) copyTray(m config.Member) error {
-	if m.Registry || m.Tray == "" {
-		return nil
-	}
-
-	if err := errors.Join(b.copyStopList(m), b.copyCards(m)); err != nil {
-		return fmt.Errorf("the data are saved, but not all of the tray; see cityproof-node help backups#cards-and-the-stop-list: %w", err)
-	}
-	return nil
-}
-
-func (b *backupDir) copyStopList(m config.Member) error {
-	own := stopfile.InTray(m.Tray, m.City)
-	if _, err := os.Stat(own.Path); errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-
-	list, err := own.Read()
-	if err != nil {
-		return err
-	}
-	return b.replaceSmall(stopfile.InTray(backupTray, m.City).Path, list.Format())
-}
-
-func (b *backupDir) copyCards(m config.Member) error {
-	own := cardfile.InTray(m.Tray, m.City)
-	saved := cardfile.InTray(backupTray, m.City)
-	ids, err := own.IDs()
-	if err != nil || len(ids) == 0 {
-		return err
-	}
-
-	for _, id := range ids {
-		stored, failure := own.Read(id)
-		if failure == nil {
-			failure = b.replaceSmall(saved.File(id), card.AsRestored(stored.Format()))
-		}
-		err = errors.Join(err, failure)
-	}
-
-	entries, _ := fs.ReadDir(b.root.FS(), filepath.ToSlash(saved.Path)) // If it is missing, err says why.
-	for _, e := range entries {
-		if !slices.Contains(ids, card.ID(e.Name())) && !userfile.IsStray(e.Name()) {
-			err = errors.Join(err, b.root.Remove(filepath.Join(saved.Path, e.Name())))
-		}
-	}
-	return err
-}
-
-// replaceSmall replaces a file of the backup atomically, unless it has that content.
-func (b *backupDir) replaceSmall(name string, content []byte) error {
-	if saved, err := b.readWithin(name, len(content)); err == nil && bytes.Equal(saved, content) {
-		return nil
-	}
-
-	dir := filepath.Dir(name)
-	if err := b.root.MkdirAll(dir, 0o700); err != nil {
-		return err
-	}
-	_ = b.root.Remove(name + ".new") // of a killed backup
-	out, err := b.root.OpenFile(name+".new", os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = out.Write(content)
-	if err := errors.Join(err, out.Sync(), out.Close()); err != nil {
-		return errors.Join(err, b.root.Remove(name+".new"))
-	}
-
-	if err := b.root.Rename(name+".new", name); err != nil {
-		return err
-	}
-	return errors.Join(b.sync(dir), b.sync(filepath.Dir(dir)), b.sync("."))
-}
 
 // readWithin returns a regular file of the backup that has at most limit bytes.
 func (b *backupDir) readWithin(name string, limit int) ([]byte, error) {

@@ -1,28 +1,23 @@
 package admin
 
 import (
-	"log/slog"
+	"context"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
 // controlled returns a member whose socket has a short path.
 func controlled(t *testing.T) config.Member {
 	t.Chdir(t.TempDir())
-	data, err := filepath.Abs("data")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return config.Member{State: ".", Data: data}
+	return config.Member{State: "."}
 }
 
 func serveControl(t *testing.T, m config.Member, h http.Handler) {
@@ -37,15 +32,11 @@ func serveControl(t *testing.T, m config.Member, h http.Handler) {
 
 func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 	m := controlled(t)
-	db, err := pebbledb.Open(m.Data, pebbledb.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = db.Close() })
 	if err := os.WriteFile(controlSecretFile(m), nil, 0o644); err != nil { // as a crash may leave it
 		t.Fatal(err)
 	}
-	h, err := NewControl(m, db, nil, slog.New(slog.DiscardHandler)).Handler(nil)
+	var calls atomic.Int32
+	h, err := ControlHandler(m, func(context.Context) { calls.Add(1) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -53,17 +44,15 @@ func TestControlSocketNeedsTheSecretInTheState(t *testing.T) {
 		t.Errorf("the secret's file is %v, %v", info, err)
 	}
 	serveControl(t, m, h)
-	_, done, _, err := borrowCheckpoint(t.Context(), nil, m)
-	if err != nil {
-		t.Fatal(err)
+	if err := Refresh(t.Context(), nil, m); err != nil || calls.Load() != 1 {
+		t.Fatalf("Refresh = %v after %d calls, want one", err, calls.Load())
 	}
-	done()
 	for _, shown := range []string{"", strings.Repeat("A", 26)} {
 		if err := os.WriteFile(controlSecretFile(m), []byte(shown), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if _, _, _, err := borrowCheckpoint(t.Context(), nil, m); err == nil || !strings.Contains(err.Error(), "lacks the secret") {
-			t.Fatalf("a call with the secret %q gets %v", shown, err)
+		if err := Refresh(t.Context(), nil, m); calls.Load() != 1 {
+			t.Fatalf("a call with the secret %q is served: %v", shown, err)
 		}
 	}
 }

@@ -62,6 +62,7 @@ type site struct {
 	now         time.Time
 	diskIsFull  bool // in the middle of the next copy of the desks
 	runner      *Runner
+	logs        idleLogs
 	passphrase  signingkey.Passphrase
 	warnings    string
 }
@@ -95,8 +96,8 @@ func newSite(t *testing.T) *site {
 	must(t, s.setUp(false))
 	cfg := s.config()
 	must(t, cfg.SetClock(func() time.Time { return s.now }))
-	s.runner = NewRunner(Options{Config: cfg, Desks: s.desks()})
-	t.Cleanup(s.runner.saver.forgetKept)
+	s.runner = NewRunner(Options{Config: cfg, Logs: &s.logs, Desks: s.desks()})
+	t.Cleanup(func() { s.runner.Close(t.Context()) })
 	return s
 }
 
@@ -140,7 +141,7 @@ func (s *site) setUp(newSheet bool) error {
 		s.sheet, err = ParseSheet([]byte(text))
 		return "", err
 	}
-	lacks, err := SetUp(s.t.Context(), Setup{Dir: s.dir, Folder: s.folder, NewSheet: newSheet, HandOver: keep, Desks: s.desks(), Now: func() time.Time { return s.now }})
+	lacks, err := SetUp(s.t.Context(), Setup{Dir: s.dir, Folder: s.folder, NewSheet: newSheet, HandOver: keep, Warn: func(text string) { s.warnings += text + "\n" }, Desks: s.desks(), Now: func() time.Time { return s.now }})
 	must(s.t, err)
 	return lacks
 }
@@ -149,9 +150,11 @@ func (s *site) setUp(newSheet bool) error {
 func (s *site) save() string {
 	for range 2 {
 		clear(s.runner.rest)
-		s.runner.round(s.t.Context(), partKeys, partRootKeys, partDesks)
+		_ = s.runner.round(s.t.Context(), 0, partKeys, partRootKeys, partComplaints, partDesks)
 	}
 	s.runner.note(partLogs, nil)
+	s.runner.presence.release() // The site does not run.
+	must(s.t, removeIfThere(filepath.Join(s.folder, runningFile)))
 	return s.conditions()
 }
 
@@ -178,7 +181,7 @@ func (s *site) want(conditions string, texts ...string) {
 // unpack does all of a restore that needs no logs, and returns the new folder.
 func (s *site) unpack(backup, desksOf string) (_ string, err error) {
 	dir := s.t.TempDir()
-	r := &restore{file: pilot.ConfigFile(dir), Restoring: Restoring{Folder: backup, Dir: dir, Sheet: s.sheet, Desks: s.desks(), DesksOf: desksOf, Passphrase: s.passphrase, Rescue: rescue.Options{User: s.user()}}}
+	r := &restore{file: pilot.ConfigFile(dir), hostsTowns: true, Restoring: Restoring{Folder: backup, Dir: dir, Sheet: s.sheet, Desks: s.desks(), DesksOf: desksOf, Passphrase: s.passphrase, Rescue: rescue.Options{User: s.user()}}}
 	must(s.t, os.Mkdir(filepath.Join(dir, scratchDir), 0o700))
 	if r.store, err = openWith(s.t.Context(), backup, s.sheet); err != nil {
 		return "", err
@@ -389,9 +392,9 @@ func TestFolderOfOthersIsRefused(t *testing.T) {
 	write(t, filepath.Join(notes, "notes.txt"), "")
 	write(t, filepath.Join(nas, "@eaDir", ".DS_Store"), "")
 	before := contents(t, s.folder)
-	wantError(t, Try(s.folder, other.dir), "another pilot")
+	wantError(t, Try(s.folder, other.dir), "another node")
 	must(t, other.setUp(false))
-	wantError(t, Try(s.folder, other.dir), "another pilot")
+	wantError(t, Try(s.folder, other.dir), "another node")
 	wantError(t, Try(notes, s.dir), "a folder of its own")
 	wantError(t, Try(filepath.Join(s.dir, "saved"), s.dir), "lost together")
 	wantError(t, Try(filepath.Join(notes, "notes.txt", "saved"), s.dir), "making the backup's folder")
@@ -405,14 +408,14 @@ func TestFolderOfOthersIsRefused(t *testing.T) {
 	wantError(t, err, "another key than the sheet names")
 }
 
-func TestPilotThatIsBehindItsBackupReplacesNothing(t *testing.T) {
-	testenv.Variant(t)
+func TestI2NodeThatIsBehindItsBackupStopsAndReplacesNothing(t *testing.T) {
 	s := newSite(t)
 	s.draft("of an older copy of the server")
-	s.runner.note(partLogs, rescue.ErrAhead)
-	s.runner.note(partLogs, rescue.ErrAhead)
-	s.runner.round(t.Context(), partKeys, partDesks)
-	s.want(s.conditions(), "backup-failed logs", "no second copy")
+	s.logs.err = rescue.ErrAhead
+
+	err := s.runner.Explain(s.runner.Run(t.Context()))
+	wantError(t, err, "older copy")
+	s.runner.Close(t.Context())
 	if got := contents(t, s.unpacked())["desks/cities/draft"]; got != "first" {
 		t.Errorf("the desks have %q", got)
 	}

@@ -48,7 +48,7 @@ func (s *site) check() (all string) {
 	s.t.Helper()
 	newest, err := folder.NewestRoot(s.config().Members[0])
 	must(s.t, err)
-	inspector := &rescue.Inspector{Dir: s.dir, Newest: newest, Passphrase: s.passphrase, User: s.user()}
+	inspector := &rescue.Inspector{Config: s.config(), Newest: newest, Passphrase: s.passphrase, User: s.user()}
 	found, err := Check(s.t.Context(), Checking{Config: s.config(), Inspector: inspector, Sheet: s.sheet, Desks: s.desks()})
 	must(s.t, err)
 	for _, f := range found {
@@ -147,7 +147,7 @@ func TestBackupIsNotCalledWholeBeforeItIs(t *testing.T) {
 	s.want(notes(), "was up to date")
 	must(t, os.RemoveAll(filepath.Join(s.dir, rootKeysDir)))
 	wantError(t, s.setUp(true), "Put the root keys into")
-	s.runner.round(t.Context(), partRootKeys)
+	_ = s.runner.round(t.Context(), 0, partRootKeys)
 	s.want(s.conditions(), "backup-failed root-keys")
 	s.want(notes(), "not yet known to be whole")
 }

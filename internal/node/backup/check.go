@@ -19,7 +19,7 @@ import (
 // byHashes ends the finding for a copy that was not decrypted.
 const byHashes = ". Without the sheet, only the signed list's hashes were compared"
 
-// Checking describes a check of a pilot's own backup.
+// Checking describes a check of a node's own backup.
 type Checking struct {
 	Config    *config.Config
 	Inspector *rescue.Inspector
@@ -41,9 +41,6 @@ type check struct {
 // is for a sheet that does not fit, or a check that could not be made.
 func Check(ctx context.Context, o Checking) (_ []rescue.Finding, err error) {
 	c := &check{Checking: o, saver: saver{desks: o.Desks, now: o.Inspector.User.Now}}
-	if c.dir, err = filepath.Abs(o.Inspector.Dir); err != nil {
-		return nil, err
-	}
 	err = c.begin(ctx, o.Config, lockTimeout)
 	if errors.Is(err, errBusy) {
 		return nil, err
@@ -59,7 +56,7 @@ func Check(ctx context.Context, o Checking) (_ []rescue.Finding, err error) {
 		return []rescue.Finding{rescue.Unreadable(partKeys, err), {Backup: partLogs, State: rescue.Unchecked, Text: "a restore needs the signed list"}}, nil
 	}
 	if o.Sheet != nil && (o.Sheet.signer != nameOf(c.signer.Public()) || o.Sheet.recipient() != o.Config.Backup.Recipient) {
-		return nil, office.Refusal.Of(errors.New("this is not the pilot's present sheet, so it restores nothing"), "use the newest sheet, or make another with cityproof-node set-backup --new-sheet")
+		return nil, office.Refusal.Of(errors.New("this is not the node's present sheet, so it restores nothing"), "use the newest sheet, or make another with cityproof-node set-backup --new-sheet")
 	}
 	if c.scratch, err = rescue.MakeScratch(); err != nil {
 		return []rescue.Finding{rescue.Unreadable(partKeys, err), {Backup: partLogs, State: rescue.Unchecked, Text: "likewise"}}, nil
@@ -67,6 +64,9 @@ func Check(ctx context.Context, o Checking) (_ []rescue.Finding, err error) {
 	defer func() { err = errors.Join(err, os.RemoveAll(c.scratch)) }()
 	found := []rescue.Finding{c.checkKeys()}
 	found = append(found, c.checkLogs(ctx))
+	if complaints, isNeeded := c.checkComplaints(); isNeeded {
+		found = append(found, complaints)
+	}
 	if o.Config.DesksFolder != "" || len(o.Served) > 0 || c.store.list.newest(partDesks) != nil {
 		found = append(found, c.checkDesks(ctx))
 	}
@@ -89,7 +89,7 @@ func (c *check) checkKeys() rescue.Finding {
 	if own, is := errors.AsType[*ownFault](c.checkRootKeys()); is {
 		return finding(rescue.Incomplete, fmt.Sprintf("%v. %s", own, own.step))
 	}
-	all, _, damage, err := soundFiles(c.dir)
+	all, _, damage, err := soundFiles(c.cfg.File())
 	if err != nil {
 		return rescue.Uncompared(err)
 	}
@@ -101,13 +101,13 @@ func (c *check) checkKeys() rescue.Finding {
 		return rescue.Uncompared(err)
 	}
 	if present != last.Of || last.Lacks != nil {
-		return finding(rescue.Incomplete, "keys, settings, cards or stop lists have changed since the copy of "+condition.Time(last.Made)+". A running pilot saves them again, or its status says why not")
+		return finding(rescue.Incomplete, "keys, settings, cards or stop lists have changed since the copy of "+condition.Time(last.Made)+". A running node saves them again, or its status says why not")
 	}
-	reason := "it has the keys and settings that are in the pilot's folder"
-	if large := tooLarge(c.dir, c.cfg, all); large != nil {
+	reason := "it has the keys and settings that are in the node's folder"
+	if large := tooLarge(Home(c.cfg), c.cfg, all); large != nil {
 		reason += fmt.Sprintf(" (but not these files over %d MiB: %.200q)", maxLoose>>20, large)
 	}
-	if c.Sheet == nil && c.newest.IsGrown() {
+	if c.Sheet == nil && !c.isPilot() {
 		return finding(rescue.Good, reason+byHashes)
 	}
 	if c.Sheet == nil {
@@ -132,17 +132,44 @@ func (c *check) checkKeys() rescue.Finding {
 }
 
 func (c *check) checkLogs(ctx context.Context) rescue.Finding {
-	if c.newest.IsGrown() {
-		return rescue.Finding{Backup: partLogs, State: rescue.Good, Text: "none is needed: the pilot has grown, and a lost host gets its logs from the partners"}
-	}
 	if c.store.list.Logs == nil {
-		return rescue.Finding{Backup: partLogs, State: rescue.Missing, Text: "the pilot has not saved them yet: start it, and see its status"}
+		return rescue.Finding{Backup: partLogs, State: rescue.Missing, Text: "the node has not saved them yet: start it, and see its status"}
 	}
 	dir, err := c.store.logs()
 	if err != nil {
 		return rescue.Unreadable(partLogs, err)
 	}
 	return c.Inspector.Logs(ctx, dir, c.store.list.Logs)
+}
+
+// checkComplaints is not needed while neither the node nor the backup has any.
+func (c *check) checkComplaints() (_ rescue.Finding, isNeeded bool) {
+	finding := func(state, text string) (rescue.Finding, bool) {
+		return rescue.Finding{Backup: partComplaints, State: state, Text: text}, true
+	}
+	last := c.store.list.newest(partComplaints)
+	all, damage := soundComplaints(c.cfg)
+	if len(damage) > 0 {
+		return finding(rescue.Incomplete, fmt.Sprintf("it lacks what can't be read: %v", damage))
+	}
+	if last == nil && len(all) == 0 {
+		return rescue.Finding{}, false
+	}
+	if last == nil || last.Recipient != c.cfg.Backup.Recipient {
+		return finding(rescue.Missing, "the folder has no copy for the present sheet. A running node saves one, or its status says why not")
+	}
+
+	err, how := c.store.verify(*last), byHashes
+	if err == nil && c.Sheet != nil {
+		err, how = c.store.unpackKeys([]saved{*last}, c.Sheet, filepath.Join(c.scratch, partComplaints), c.scratch), ""
+	}
+	if err != nil {
+		return rescue.Unreadable(partComplaints, err), true
+	}
+	if present, err := all.pack(io.Discard); err != nil || present != last.Of {
+		return finding(rescue.Incomplete, "they have changed since the copy of "+condition.Time(last.Made)+". A running node saves them again, or its status says why not")
+	}
+	return finding(rescue.Good, fmt.Sprintf("complaints in the copy of %s: %d%s", condition.Time(last.Made), len(all), how))
 }
 
 func (c *check) checkDesks(ctx context.Context) rescue.Finding {

@@ -17,15 +17,15 @@ import (
 )
 
 const (
-	// sheetGrace is how long a sheet may wait in the pilot's folder.
+	// sheetGrace is how long a sheet may wait in the node's folder.
 	sheetGrace = 24 * time.Hour
-	// startGrace is how long a pilot that has just started may take to renew a backup that is old.
+	// startGrace is how long a node that has just started may take to renew a backup that is old.
 	startGrace = time.Minute
 )
 
 // title names a part in a sentence.
 func title(part string) string {
-	return map[string]string{partLogs: "the logs", partKeys: "the keys and settings", partRootKeys: "the root keys", partDesks: "the desks"}[part]
+	return map[string]string{partLogs: "the logs", partKeys: "the keys and settings", partRootKeys: "the root keys", partComplaints: "the complaints", partDesks: "the desks"}[part]
 }
 
 // Good returns when the logs were last known to be saved, or the zero time.
@@ -41,6 +41,13 @@ func (r *Runner) Good() time.Time {
 	return r.listed
 }
 
+// IsDeclined reports whether the operator has said that the node shall have no backup.
+func (r *Runner) IsDeclined() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.isDeclined
+}
+
 // Report is a condition.Source.
 func (r *Runner) Report(report *condition.Report) {
 	r.mu.Lock()
@@ -51,15 +58,20 @@ func (r *Runner) Report(report *condition.Report) {
 	}
 	r.reportSheet(report)
 	r.reportWorked(report)
-	if o := r.parts[wholeFolder]; o.failures > 1 {
-		report.Add(condition.BackupFailed, wholeFolder, fmt.Sprintf("The pilot can't keep its backup: %s", r.explain(wholeFolder, o.err)))
+	if o := r.parts[wholeFolder]; o.failures > 1 || o.err != nil && r.isHeld.Load() {
+		trouble := "The node can't keep its backup"
+		if r.isHeld.Load() {
+			trouble = "The node signs nothing until it has compared its logs with its backup"
+		}
+		report.Add(condition.BackupFailed, wholeFolder, trouble+": "+r.explain(wholeFolder, o.err))
 		report.Unknown(condition.BackupFailed) // of the parts
 		return
 	}
 	var open []string
 	oldest := r.saver.now()
-	for _, part := range []string{partLogs, partKeys, partRootKeys, partDesks} {
-		if !r.reportPart(report, part) {
+	for _, part := range allParts() {
+		isOfThisNode := hostsTowns(r.first) || part != partRootKeys && part != partDesks
+		if isOfThisNode && !r.reportPart(report, part) {
 			open = append(open, title(part))
 		}
 		if good := r.parts[part].good; good.Before(oldest) {
@@ -77,7 +89,7 @@ func (r *Runner) Report(report *condition.Report) {
 // the time that the backup's own list has for the logs.
 func (r *Runner) reportWorked(report *condition.Report) {
 	oldest, isFailing := r.saver.now(), r.parts[wholeFolder].err != nil
-	for _, part := range []string{partLogs, partKeys, partRootKeys, partDesks} {
+	for _, part := range allParts() {
 		o := r.parts[part]
 		isFailing = isFailing || o.err != nil
 		if o.good.Before(oldest) {
@@ -113,9 +125,9 @@ func (r *Runner) reportPart(report *condition.Report, part string) (isWell bool)
 		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s saves all but what is damaged: %s", title(part), r.explain(part, o.err)))
 	case o.failures > 1, part == partRootKeys && errors.As(o.err, new(*ownFault)):
 		report.Add(condition.BackupFailed, part, fmt.Sprintf("The backup of %s fails: %s", title(part), r.explain(part, o.err)))
-	case part != partLogs && logs.failures > 1 && (o.good.IsZero() || errors.Is(logs.err, rescue.ErrAhead)): // It waits for the logs.
+	case part != partLogs && logs.failures > 1 && o.good.IsZero(): // It waits for the logs.
 	case r.saver.now().Sub(since) > rescue.MaxAge:
-		report.Add(condition.BackupOld, part, fmt.Sprintf("No backup of %s has ended since %s. See whether the disk of %s answers, and whether a check or a restore is still using it. Then start the pilot again.",
+		report.Add(condition.BackupOld, part, fmt.Sprintf("No backup of %s has ended since %s. See whether the disk of %s answers, and whether a check or a restore is still using it. Then start the node again.",
 			title(part), condition.Time(since), r.folder))
 	case o.good.IsZero():
 		report.Unknown(condition.BackupFailed)
@@ -145,10 +157,12 @@ func (r *Runner) stepFor(part string, err error) string {
 	if remedy := owner.Remedy(err); remedy != "" {
 		return remedy
 	}
-	another := fmt.Sprintf("give the pilot an empty folder: cityproof-node set-backup FOLDER --dir %s", r.saver.dir)
+	another := fmt.Sprintf("give the node an empty folder: cityproof-node set-backup FOLDER --dir %s", Home(r.first))
 	switch {
 	case errors.Is(err, rescue.ErrAhead):
-		return "Nothing in it is replaced. Make sure that no second copy of this pilot runs. Then " + another
+		return "The node stops, and replaces nothing in it."
+	case errors.Is(err, errOtherNode):
+		return "Stop one of the two for good. If it has logs of its own, " + another
 	case errors.Is(err, errNoList), part == wholeFolder && errors.Is(err, os.ErrNotExist):
 		return "Mount its disk. If that is gone for good, " + another
 	case errors.Is(err, errOtherSigner), errors.Is(err, errListDamaged):
@@ -156,11 +170,11 @@ func (r *Runner) stepFor(part string, err error) string {
 	case errors.As(err, new(*rescue.UnreadError)):
 		return "Mend what cityproof-node status says about that log. The backup then goes on by itself."
 	}
-	return fmt.Sprintf("See that the pilot's user can write in %s; the backup then goes on by itself. If it is damaged, %s", r.folder, another)
+	return fmt.Sprintf("See that the node's user can write in %s; the backup then goes on by itself. If it is damaged, %s", r.folder, another)
 }
 
 func (r *Runner) reportSheet(report *condition.Report) {
-	file := filepath.Join(r.saver.dir, SheetFile)
+	file := filepath.Join(Home(r.first), SheetFile)
 	info, err := os.Stat(file)
 	if err != nil {
 		return
@@ -175,12 +189,13 @@ func (r *Runner) reportSheet(report *condition.Report) {
 
 func (r *Runner) reportNoFolder(report *condition.Report) {
 	switch {
+	case r.first.File() == "": // No command could give it a folder.
 	case r.isDeclined:
-		report.Note("This pilot has no backup, as you have chosen. To change that: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
+		report.Note("This node has no backup, as you have chosen. To change that: cityproof-node set-backup FOLDER --dir " + Home(r.first))
 	case r.first.Members[0].IsPublic():
-		report.Add(condition.BackupMissing, "", fmt.Sprintf("A lost disk would take all keys, drafts and records with it. To let the pilot back itself up, or to say that you want no such backup, run one of these:"+
-			"\n  cityproof-node set-backup FOLDER --dir %[1]s\n  cityproof-node set-backup %[2]s --dir %[1]s", r.saver.dir, config.NoBackup))
+		report.Add(condition.BackupMissing, "", fmt.Sprintf("A lost disk would take all keys and records with it. To let the node back itself up, or to say that you want no such backup, run one of these:"+
+			"\n  cityproof-node set-backup FOLDER --dir %[1]s\n  cityproof-node set-backup %[2]s --dir %[1]s", Home(r.first), config.NoBackup))
 	default:
-		report.Note("This pilot has no backup, so a lost disk would take all keys and drafts with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + r.saver.dir)
+		report.Note("This node has no backup, so a lost disk would take all keys and records with it. To let it back itself up: cityproof-node set-backup FOLDER --dir " + Home(r.first))
 	}
 }

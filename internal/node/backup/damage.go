@@ -15,18 +15,17 @@ import (
 	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/condition"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office/intact"
 )
 
-// This file decides what becomes of a damaged file. The pilot can't open its own copies, so it can't carry
+// This file decides what becomes of a damaged file. The node can't open its own copies, so it can't carry
 // the good file from one to the next. A new copy names what it lacks instead, the copy that has it
 // stays, and a restore puts the two together.
 
 // soundFiles returns those that a copy of the keys takes, the namedFiles, and what is damaged. It fails if
-// the pilot's own node is damaged, because no restore works unless all of that fits together.
-func soundFiles(dir string) (sound, named files, _ intact.DamageError, _ error) {
-	cfg, err := config.Load(pilot.ConfigFile(dir))
+// the node itself would not start, because no restore works unless all of that fits together.
+func soundFiles(file string) (sound, named files, _ intact.DamageError, _ error) {
+	cfg, err := config.Load(file)
 	if err != nil {
 		return nil, nil, nil, err
 	}
@@ -37,19 +36,24 @@ func soundFiles(dir string) (sound, named files, _ intact.DamageError, _ error) 
 	}
 
 	damage := intact.DamageError{}
-	if sound, named, err = keysAndSettings(dir, cfg, damage); err != nil {
+	if sound, named, err = keysAndSettings(Home(cfg), cfg, damage); err != nil {
 		return nil, nil, nil, err
 	}
 	findDamagedTowns(cfg, sound, damage)
-	for name, file := range sound {
+	sound.dropUnsound(damage)
+	return sound, named, damage, nil
+}
+
+// dropUnsound notes the files that are damaged, and takes out all that damage then names.
+func (f files) dropUnsound(damage intact.DamageError) {
+	for name, file := range f {
 		if _, err := readSound(name, file); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			damage[name] = err
 		}
 	}
 
 	lacks := damage.Names()
-	maps.DeleteFunc(sound, func(name, _ string) bool { return intact.IsAmong(name, lacks) })
-	return sound, named, damage, nil
+	maps.DeleteFunc(f, func(name, _ string) bool { return intact.IsAmong(name, lacks) })
 }
 
 // readSound returns a file's content, unless that is damaged.
@@ -63,7 +67,7 @@ func readSound(name, file string) ([]byte, error) {
 
 // findDamagedTowns notes the files with which a town would not open, and those that must fit them.
 func findDamagedTowns(cfg *config.Config, listed files, damage intact.DamageError) {
-	folders, _ := cfg.CityFolders() // They have just been listed.
+	folders, _ := cfg.CityFolders() // They have just been listed, or the node has none.
 	for _, dir := range folders.Served {
 		town := "cities/" + filepath.Base(dir)
 		unsound := []string{"node.yaml", namedDir}
@@ -120,6 +124,20 @@ func (l list) standIns(c saved) (all []standIn) {
 	return all
 }
 
+// stoodIn returns the damaged files and folders for which an earlier copy stands in.
+func (l list) stoodIn() (names []string) {
+	for _, part := range []string{partKeys, partDesks} {
+		newest := l.newest(part)
+		if newest == nil {
+			continue
+		}
+		for _, earlier := range l.standIns(*newest) {
+			names = append(names, earlier.names...)
+		}
+	}
+	return names
+}
+
 // partition separates the names that are among some files and folders from the others.
 func partition(names, places []string) (among, others []string) {
 	for _, name := range names {
@@ -166,7 +184,7 @@ func (r *restore) mend(ctx context.Context, c saved, into string) error {
 
 // takeFrom returns those of the stand-in's names of which it has taken anything. It replaces no file.
 func (r *restore) takeFrom(ctx context.Context, from standIn, into string) (taken []string, err error) {
-	scratch := filepath.Join(r.Dir, scratchDir)
+	scratch := r.scratch()
 	unpacked := filepath.Join(scratch, "earlier")
 	if err := os.RemoveAll(unpacked); err != nil { // of an interrupted restore
 		return nil, err

@@ -43,13 +43,13 @@ type files map[string]string
 
 // namedFiles maps each setting that names a small file to its path, which may lie anywhere.
 func namedFiles(cfg *config.Config) map[string]string {
-	own := cfg.Members[0]
 	all := map[string]string{
 		"alerts.mail.login_file": cfg.Alerts.Mail.LoginFile, "organisations": cfg.Organisations, "witnesses.policy": cfg.Witnesses.Policy,
-		"tls.certificate": cfg.TLS.Certificate, "tls.key": cfg.TLS.Key, "members.0.look.logo": own.Look.Logo,
+		"tls.certificate": cfg.TLS.Certificate, "tls.key": cfg.TLS.Key, "store.trillian_ca": cfg.Store.TrillianCA,
 	}
 	for i, m := range cfg.Members {
 		all[fmt.Sprintf("members.%d.keys.passphrase_file", i)] = m.Keys.PassphraseFile
+		all[fmt.Sprintf("members.%d.look.logo", i)] = m.Look.Logo
 	}
 	maps.DeleteFunc(all, func(_, file string) bool { return file == "" })
 	return all
@@ -57,6 +57,10 @@ func namedFiles(cfg *config.Config) map[string]string {
 
 // nodeDirs maps the name of each folder with a node.yaml to its path.
 func nodeDirs(dir string, cfg *config.Config) (map[string]string, error) {
+	if !hostsTowns(cfg) {
+		return map[string]string{".": dir}, nil
+	}
+
 	folders, err := cfg.CityFolders()
 	all := map[string]string{"node": filepath.Join(dir, "node")}
 	for _, city := range slices.Concat(folders.Served, folders.Left) {
@@ -68,9 +72,13 @@ func nodeDirs(dir string, cfg *config.Config) (map[string]string, error) {
 // flatFolders maps a name to each folder whose small files are saved, without the folders in it.
 func flatFolders(dir string, cfg *config.Config) (map[string]string, error) {
 	dirs, err := nodeDirs(dir, cfg)
-	all := map[string]string{"node/registry/keys": filepath.Dir(cfg.Members[1].Keys.LogEd25519)}
+	all := map[string]string{}
+	if hostsTowns(cfg) {
+		all["node/registry/keys"] = filepath.Dir(cfg.Members[1].Keys.LogEd25519)
+	}
 	for name, place := range dirs {
-		all[name], all[name+"/keys"] = place, filepath.Join(place, "keys")
+		all[name] = place
+		all[path.Join(name, "keys")] = filepath.Join(place, "keys")
 	}
 	if cache, outside := filepath.Rel(dir, cfg.TLS.Autocert.Cache); outside == nil && filepath.IsLocal(cache) {
 		all[filepath.ToSlash(cache)] = cfg.TLS.Autocert.Cache
@@ -80,9 +88,13 @@ func flatFolders(dir string, cfg *config.Config) (map[string]string, error) {
 
 // watchPlainFiles has w watch every place where plainFiles looks.
 func watchPlainFiles(w *watch, dir string, cfg *config.Config) {
-	w.add(cfg.Cities)
-	w.add(filepath.Dir(folder.KeptVersionFile(cfg.Members[0], 2)))
-	w.addTree(filepath.Join(dir, "secretariat"))
+	if hostsTowns(cfg) {
+		w.add(cfg.Cities)
+		w.addTree(filepath.Join(dir, "secretariat"))
+	}
+	if cfg.Members[0].Root != "" {
+		w.add(filepath.Dir(folder.KeptVersionFile(cfg.Members[0], 2)))
+	}
 	folders, _ := flatFolders(dir, cfg) // plainFiles fails too.
 	for _, place := range folders {
 		w.addFolder(place)
@@ -97,31 +109,41 @@ func plainFiles(dir string, cfg *config.Config, damage intact.DamageError) (file
 	if err != nil {
 		return nil, err
 	}
-	f, own := files{}, cfg.Members[0]
-	f.addTree("secretariat", filepath.Join(dir, "secretariat"), damage)
+	f := files{}
+	if hostsTowns(cfg) {
+		f.addTree("secretariat", filepath.Join(dir, "secretariat"), damage)
+	}
 	f.addTrays(cfg, damage)
 	for name, place := range folders {
 		if err := f.addFolder(name, place); err != nil {
 			damage[name] = err
 		}
 	}
-	// Versions of root.json are public, and a restore must know the newest. Nothing else of state/ is taken.
-	for version := int64(2); exists(folder.KeptVersionFile(own, version)); version++ {
-		f[fmt.Sprintf("node/root.%d.json", version)] = folder.KeptVersionFile(own, version)
-	}
+	f.addVersions(cfg)
+	f[path.Join(ownName(cfg), settingsFile)] = cfg.File()
+	delete(f, SheetFile)
 	return f, nil
 }
 
-// namedIn lists the namedFiles of all nodes in a pilot's folder.
+// namedIn lists the namedFiles and the identityFiles of all nodes in a home.
 func namedIn(dir string, cfg *config.Config) (files, error) {
 	dirs, err := nodeDirs(dir, cfg)
 	f := files{}
 	for name, place := range dirs {
-		own, err := config.LoadFile(filepath.Join(place, "node.yaml"))
-		if err != nil { // A town that has left may have moved on. findDamagedTowns reports any other.
-			continue
+		own := cfg
+		if name != ownName(cfg) {
+			town, err := config.LoadFile(filepath.Join(place, settingsFile))
+			if err != nil { // A town that has left may have moved on. findDamagedTowns reports any other.
+				continue
+			}
+			own = town
 		}
-		for setting, file := range namedFiles(own) {
+
+		named := namedFiles(own)
+		if own == cfg {
+			maps.Copy(named, identityFiles(cfg))
+		}
+		for setting, file := range named {
 			f[path.Join(name, namedDir, setting, filepath.Base(file))] = file
 		}
 	}
@@ -148,7 +170,7 @@ func (f files) addFolder(name, dir string) error {
 		}
 		file := filepath.Join(dir, e.Name())
 		if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() && info.Size() <= maxLoose {
-			f[name+"/"+e.Name()] = file
+			f[path.Join(name, e.Name())] = file
 		}
 	}
 	return err
@@ -164,7 +186,7 @@ func tooLarge(dir string, cfg *config.Config, saved files) (names []string) {
 			file := filepath.Join(place, e.Name())
 			info, err := os.Stat(file)
 			if err == nil && info.Mode().IsRegular() && info.Size() > maxLoose && isLasting(e.Name()) && !slices.Contains(places, file) {
-				names = append(names, name+"/"+e.Name())
+				names = append(names, path.Join(name, e.Name()))
 			}
 		}
 	}

@@ -21,7 +21,14 @@ const (
 	partKeys     = "keys"
 	partRootKeys = "root-keys"
 	partDesks    = "desks"
+
+	partComplaints = "complaints"
 )
+
+// allParts returns them in the order in which a round saves them.
+func allParts() []string {
+	return []string{partLogs, partKeys, partRootKeys, partComplaints, partDesks}
+}
 
 // listContext precedes what a list's signature covers.
 const listContext = "cityproof backup list 1\n"
@@ -31,8 +38,10 @@ type list struct {
 	Version int `json:"version"` // 1
 	// Serial is that of the newest copy.
 	Serial int `json:"serial"`
-	// Logs is nil before their first backup, and once the pilot has grown.
+	// Logs is nil before their first backup.
 	Logs *rescue.Saved `json:"logs,omitempty"`
+	// ReplacesEarlier says that the folder still has a backup of a release up to 0.9.0, which goes once this one is whole.
+	ReplacesEarlier bool `json:"replaces_earlier,omitempty"`
 	// DesksSeen is when the desks last were as their newest copy has them.
 	DesksSeen time.Time `json:"desks_seen,omitzero"`
 	Copies    []saved   `json:"copies"` // the oldest first
@@ -46,9 +55,10 @@ type saved struct {
 	SHA256    string    `json:"sha256"`
 	Made      time.Time `json:"made"`
 	Recipient string    `json:"recipient"`
-	// Registry is the origin of the registry of the pilot that wrote it. Each restore changes that.
+	// Registry is the origin of the registry of the pilot or grown host that wrote it. Each restore of a pilot changes
+	// that. It is empty for any other node.
 	Registry string `json:"registry"`
-	// Of tells whether the pilot has changed since: see FORMAT.md.
+	// Of tells whether the node has changed since: see FORMAT.md.
 	Of string `json:"of"`
 	// Keys maps each file in a copy of root keys to its hash.
 	Keys map[string]string `json:"keys,omitempty"`

@@ -1,7 +1,7 @@
 package backup
 
 import (
-	"errors"
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -10,11 +10,28 @@ import (
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
+// idleLogs are those of a node that has none open.
+type idleLogs struct {
+	growth    Growth
+	err       error
+	snapshots int
+}
+
+func (l *idleLogs) Growth() Growth { return l.growth }
+func (*idleLogs) IsWriter() bool   { return true }
+
+func (l *idleLogs) Snapshot(context.Context, []string) ([]rescue.Log, error) {
+	l.snapshots++
+	return nil, l.err
+}
+
 func TestLogsAreReadAgainOnlyForAReason(t *testing.T) {
 	s := newSite(t)
 	saver, dir := &s.runner.saver, filepath.Join(s.folder, partLogs)
-	var sizes map[string]uint64
 	wait := func(d time.Duration) { s.now = s.now.Add(d) }
+	must(t, saver.begin(t.Context(), s.config(), 0))
+	defer saver.store.close()
+
 	for _, c := range []struct {
 		name   string
 		change func()
@@ -22,27 +39,23 @@ func TestLogsAreReadAgainOnlyForAReason(t *testing.T) {
 	}{
 		{"a quiet hour", func() { wait(time.Hour) }, false},
 		{"a quiet night", func() { wait(refreshLogs) }, true},
-		{"a log has grown", func() { sizes["nl-dorp"]++ }, true},
-		{"a new town", func() { sizes["nl-veen"] = 1 }, true},
-		{"a new root.json", func() { saver.logs.RootVersion-- }, true},
-		{"a town has just left", func() { saver.logs.HasLeavers = true }, false},
-		{"it may have erased a text", func() { saver.logs.HasLeavers = true; wait(refreshLeavers) }, true},
+		{"a log has grown", func() { s.logs.growth.Signed++ }, true},
+		{"a head has become final", func() { s.logs.growth.Final++ }, true},
+		{"a text was dropped", func() { s.logs.growth.Erasures++ }, true},
+		{"a town has just left", func() { saver.logs.HasCopies = true }, false},
+		{"it may have erased a text", func() { saver.logs.HasCopies = true; wait(refreshCopies) }, true},
 		{"the backup has lost its heads", func() { must(t, os.Remove(filepath.Join(dir, "heads"))) }, true},
-		{"a file of the backup was cut", func() { write(t, filepath.Join(dir, "logs", "pebble", "table"), ""); wait(refreshList) }, true},
-		{"the disk has an older backup", func() { saver.store.list.Logs.Entries-- }, true},
+		{"a file has appeared in the store", func() { write(t, filepath.Join(dir, "logs", "pebble", "table"), ""); wait(refreshList) }, true},
+		{"the disk has another backup", func() { saver.store.list.Logs.Heads = "other" }, true},
 	} {
-		write(t, filepath.Join(dir, "heads"), "heads")
-		write(t, filepath.Join(dir, "logs", "pebble", "table"), "table")
-		must(t, saver.begin(t.Context(), s.config(), 0))
-		sizes = map[string]uint64{"": 3, "nl-dorp": 2}
-		saver.logs = &rescue.Saved{Made: s.now, Entries: 5, RootVersion: 1, Sizes: map[string]uint64{"": 3, "nl-dorp": 2}}
-		saver.logsStamp, saver.store.list.Logs = stampTree(dir), &rescue.Saved{Made: s.now, Entries: 5}
+		must(t, saver.saveLogs(t.Context(), &s.logs))
+		before := s.logs.snapshots
 		c.change()
-		saver.cfg.Members[0].Root += ".missing" // A run ends at its first step.
-		err := saver.saveLogs(t.Context(), rescue.Source{Now: saver.now}, sizes)
-		saver.store.close()
-		if errors.Is(err, os.ErrNotExist) != c.want || !c.want && !saver.store.list.Logs.Made.Equal(s.now) {
-			t.Errorf("%s: saveLogs = %v, and lists them as of %v; want a run: %v", c.name, err, saver.store.list.Logs.Made, c.want)
+
+		must(t, saver.saveLogs(t.Context(), &s.logs))
+		hasRun := s.logs.snapshots > before
+		if listed := saver.store.list.Logs.Made; hasRun != c.want || !listed.Equal(s.now) {
+			t.Errorf("%s: the logs were read: %v, want %v; they are listed as of %v", c.name, hasRun, c.want, listed)
 		}
 	}
 }

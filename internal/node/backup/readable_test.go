@@ -51,7 +51,7 @@ func TestAgeOfTheBackupIsToldFromTheStart(t *testing.T) {
 func TestPilotWithoutABackupIsToldSo(t *testing.T) {
 	s := newSite(t)
 	must(t, config.Edit(pilot.ConfigFile(s.dir), map[string]any{"backup": nil}))
-	found, notes := conditiontest.Look(NewRunner(Options{Config: s.config()}).Report)
+	found, notes := conditiontest.Look(NewRunner(Options{Config: s.config(), Logs: &idleLogs{}}).Report)
 	if found != nil || len(notes) != 1 {
 		t.Fatalf("got the conditions %v, and the notes %q", found, notes)
 	}
@@ -62,7 +62,7 @@ func TestPublicPilotNeedsABackupOrANo(t *testing.T) {
 	s := newSite(t)
 	file := pilot.ConfigFile(s.dir)
 	must(t, config.Edit(file, map[string]any{"backup": nil, "members.0.url": "https://register.example", "members.1.url": "https://register.example/registry", "desks": nil, "desks_folder": nil}))
-	s.runner = NewRunner(Options{Config: s.config()})
+	s.runner = NewRunner(Options{Config: s.config(), Logs: &idleLogs{}})
 	t.Cleanup(s.runner.saver.forgetKept)
 	s.want(s.save(), "backup-missing", "set-backup none")
 

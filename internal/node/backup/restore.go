@@ -1,14 +1,12 @@
 package backup
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,10 +40,12 @@ const (
 
 // Restoring describes a restore.
 type Restoring struct {
-	// Folder is the backup's, and Dir the new pilot's: empty, or that of an interrupted restore.
+	// Folder is the backup's, and Dir the new node's Home: empty, or that of an interrupted restore.
 	Folder, Dir string
-	Sheet       *Sheet
-	Desks       Desks
+	// IsPackaged says that Dir is the folder of the packaged service, where every kind of node has node/node.yaml.
+	IsPackaged bool
+	Sheet      *Sheet
+	Desks      Desks
 	// DesksOf is the day of an older copy of the desks, or NoDesks; empty: the newest.
 	DesksOf string
 	// RootKeysFrom is a folder with root keys that take the place of the backup's; empty: none.
@@ -58,46 +58,63 @@ type Restoring struct {
 
 // Restored says what Restore has done.
 type Restored struct {
-	// Restored is nil for the host of a grown alliance, which needs rescue.RecoverHost next.
+	// Restored is that of a pilot, or of a node's first lone log. MoreLone has those of its others.
 	*rescue.Restored
+	MoreLone []*rescue.Restored `json:"more_lone_logs,omitempty"`
+	// Members are the node's members of an alliance.
+	Members []rescue.Rekeyed `json:"members,omitempty"`
+	// Host is set for the host of a grown alliance, whose root holders must sign the file Recovery.
+	Host     *rescue.Recovered `json:"host,omitempty"`
+	Recovery string            `json:"recovery,omitempty"`
 	// Desks is the time of the copy of the desks, or zero.
 	Desks time.Time `json:"desks_of,omitzero"`
+	// File is the new node.yaml.
+	File string `json:"config"`
 }
 
 // restore is one run of Restore.
 type restore struct {
 	Restoring
-	store *store
-	file  string // the new node.yaml
-	desks *saved
+	store      *store
+	file       string // the new node.yaml
+	hostsTowns bool   // It is of a pilot or a grown host.
+	desks      *saved
 }
 
-// Restore makes a pilot from a backup. If the backup is refused, Dir is as it was. No node starts in
+// Restore makes a node from a backup. If the backup is refused, Dir is as it was. No node starts in
 // Dir until it has succeeded, and it can be run again until then.
 func Restore(ctx context.Context, o Restoring) (_ *Restored, err error) {
 	defer func() { err = rescue.BlameMachine(err) }()
 	if o.Folder, err = filepath.Abs(o.Folder); err != nil {
 		return nil, err
 	}
-	r := &restore{Restoring: o, file: pilot.ConfigFile(o.Dir)}
-	if err := r.checkDir(); err != nil {
-		return nil, err
-	}
+	r := &restore{Restoring: o}
 	if r.store, err = openWith(ctx, o.Folder, o.Sheet); err != nil {
 		return nil, err
 	}
 	defer r.store.close()
+	if isRunning(o.Folder) {
+		return nil, office.Refusal.Of(fmt.Errorf("a node is running, and backs itself up into %s", o.Folder),
+			"nothing was changed. To rehearse a restore, run cityproof-node check-backups --sheet FILE. If that node is to be replaced, stop it for good first")
+	}
+
+	if err := r.fitToKind(); err != nil {
+		return nil, err
+	}
+	if err := r.checkDir(); err != nil {
+		return nil, err
+	}
 	if err := r.verifyCopies(); err != nil {
 		return nil, err
 	}
-	isNewDir := !exists(o.Dir)
-	if err := os.MkdirAll(filepath.Join(o.Dir, scratchDir), 0o700); err != nil {
+	isNewDir := !exists(r.Dir)
+	if err := os.MkdirAll(r.scratch(), 0o700); err != nil {
 		return nil, office.Refusal.Of(err, "nothing was changed; give --dir a folder that you may write")
 	}
 	// The scratch folder's lock keeps a second restore out, because package rescue takes that of Dir.
-	own, err := lockStore(ctx, filepath.Join(o.Dir, scratchDir), 0)
+	own, err := lockStore(ctx, r.scratch(), 0)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", o.Dir, err)
+		return nil, fmt.Errorf("%s: %w", r.Dir, err)
 	}
 	defer own.close()
 	if err := r.checkDir(); err != nil { // Another restore may have finished while this one waited.
@@ -113,11 +130,31 @@ func Restore(ctx context.Context, o Restoring) (_ *Restored, err error) {
 			return nil, errors.Join(err, left)
 		}
 	}
-	_ = os.RemoveAll(filepath.Join(o.Dir, scratchDir)) // It counts for nothing in a pilot without a mark.
+	_ = os.RemoveAll(r.scratch()) // It counts for nothing in a node without a mark.
 	if err != nil && isNewDir {
-		_ = os.Remove(o.Dir) // It is empty.
+		_ = os.Remove(r.Dir) // It is empty.
 	}
 	return out, err
+}
+
+func (r *restore) scratch() string { return filepath.Join(r.Dir, scratchDir) }
+
+// fitToKind says where the settings of this backup's node go, and refuses the options that are only for a pilot.
+func (r *restore) fitToKind() error {
+	r.hostsTowns = r.store.list.newest(partKeys).Registry != ""
+	if r.hostsTowns {
+		r.file = pilot.ConfigFile(r.Dir)
+		return nil
+	}
+
+	if r.IsPackaged {
+		r.Dir = filepath.Dir(pilot.ConfigFile(r.Dir))
+	}
+	r.file = filepath.Join(r.Dir, settingsFile)
+	if r.DesksOf != "" || r.RootKeysFrom != "" || r.Rescue.Backup != "" {
+		return office.Misuse.Of(fmt.Errorf("the backup in %s is not a pilot's", r.Folder), "nothing was changed; leave out --desks-of, --root-keys and --logs-from")
+	}
+	return nil
 }
 
 // openWith opens a folder with a sheet, and says which of the two is wrong.
@@ -125,9 +162,9 @@ func openWith(ctx context.Context, dir string, sheet *Sheet) (*store, error) {
 	s, err := openStore(ctx, dir, sheet.signer, lockTimeout)
 	switch {
 	case errors.Is(err, errOtherSigner):
-		return nil, office.Refusal.Of(fmt.Errorf("%w than the sheet names", err), "nothing was changed; this is another pilot's sheet or folder, or somebody has replaced the backup")
+		return nil, office.Refusal.Of(fmt.Errorf("%w than the sheet names", err), "nothing was changed; this is another node's sheet or folder, or somebody has replaced the backup")
 	case errors.Is(err, errNoList), errors.Is(err, fs.ErrNotExist):
-		return nil, office.Refusal.Of(err, "nothing was changed; name the folder that the pilot was given with --backup")
+		return nil, office.Refusal.Of(err, "nothing was changed; name the folder that the node was given with set-backup")
 	case err != nil:
 		return nil, office.Refusal.Of(err, otherCopy)
 	}
@@ -138,7 +175,7 @@ func openWith(ctx context.Context, dir string, sheet *Sheet) (*store, error) {
 	case keys == nil:
 		err = office.Refusal.Of(fmt.Errorf("the backup in %s has no keys and settings", dir), otherCopy)
 	case keys.Recipient != sheet.recipient():
-		err = office.Refusal.Of(fmt.Errorf("the backup in %s is encrypted for another sheet of this pilot", dir), "nothing was changed; use the sheet that was the newest on "+dayOf(keys.Made))
+		err = office.Refusal.Of(fmt.Errorf("the backup in %s is encrypted for another sheet of this node", dir), "nothing was changed; use the sheet that was the newest on "+dayOf(keys.Made))
 	default:
 		return s, nil
 	}
@@ -149,27 +186,29 @@ func openWith(ctx context.Context, dir string, sheet *Sheet) (*store, error) {
 // checkDir accepts an empty folder, and that of an interrupted restore.
 func (r *restore) checkDir() error {
 	if IsWithin(r.Dir, r.Folder) || IsWithin(r.Folder, r.Dir) {
-		return office.Misuse.Of(errors.New("the new pilot and its backup need separate folders"), "nothing was changed; give --dir another folder")
+		return office.Misuse.Of(errors.New("the new node and its backup need separate folders"), "nothing was changed; give --dir another folder")
 	}
 	entries, err := userfile.ReadOwnDir(r.Dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return office.Refusal.Of(err, "nothing was changed; give --dir a folder that you may write")
 	}
-	isBegun := !exists(r.file) && !exists(filepath.Join(r.Dir, "node", "state"))
-	isUnfinished := isBegun || config.Unfinished(r.file) == unpacking || rescue.IsInterrupted(r.file)
-	if len(entries) == 0 || isUnfinished && exists(filepath.Join(r.Dir, scratchDir)) {
+	isBegun := !exists(r.file) && !exists(filepath.Join(filepath.Dir(r.file), "state"))
+	isUnfinished := isBegun || config.Unfinished(r.file) != ""
+	if len(entries) == 0 || isUnfinished && exists(r.scratch()) {
 		return nil
 	}
 	return office.Refusal.Of(fmt.Errorf("%s is not empty, and may be newer than the backup", r.Dir),
-		"nothing was changed. If a restore has finished there, start the pilot. Otherwise give --dir a new folder")
+		"nothing was changed. If a restore has finished there, start the node. Otherwise give --dir a new folder")
 }
 
 // keyCopies returns the copies of keys that a sheet opens and a restore needs, the oldest first.
 func (l list) keyCopies(recipient string) []saved {
-	return slices.DeleteFunc(slices.Clone(l.Copies), func(c saved) bool { return c.Part == partDesks || c.Recipient != recipient || !l.isNewest(c) })
+	return slices.DeleteFunc(slices.Clone(l.Copies), func(c saved) bool {
+		return c.Part != partKeys && c.Part != partRootKeys || c.Recipient != recipient || !l.isNewest(c)
+	})
 }
 
-// unpackKeys writes the keys, the settings and the root keys into a folder.
+// unpackKeys writes the files of copies that are tar files into a folder.
 func (s *store) unpackKeys(copies []saved, sheet *Sheet, dir, scratch string) error {
 	for _, c := range copies {
 		if err := s.decrypt(c, sheet, scratch, func(plain io.Reader) error { return rescue.Untar(plain, dir) }); err != nil {
@@ -255,7 +294,10 @@ func (r *restore) otherDesks() string {
 }
 
 func (r *restore) run(ctx context.Context) (*Restored, error) {
-	if !rescue.IsInterrupted(r.file) { // Otherwise all is unpacked.
+	o := r.Rescue
+	o.File = r.file
+	o.IsRepeated = !slices.Contains([]string{"", unpacking}, config.Unfinished(r.file))
+	if !r.hostsTowns || !rescue.IsInterrupted(r.file) { // A pilot's second half goes on from what it has changed.
 		if err := r.unpack(ctx); err != nil {
 			return nil, err
 		}
@@ -264,35 +306,97 @@ func (r *restore) run(ctx context.Context) (*Restored, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &Restored{}
+
+	out := &Restored{File: r.file}
 	if r.desks != nil {
 		out.Desks = r.desks.Made
 	}
-	if v, err := folder.NewestRoot(cfg.Members[0]); err == nil && v.IsGrown() {
-		r.warnOfDesks(cfg)
-		return out, os.Remove(config.Mark(r.file))
+	newest, _ := folder.NewestRoot(cfg.Members[0]) // A lone node has none, and package rescue reports a pilot's.
+	switch {
+	case !r.hostsTowns:
+		err = r.finishNode(ctx, o, out)
+	case newest.IsGrown():
+		err = r.finishHost(ctx, o, out)
+	default:
+		err = r.finishPilot(ctx, o, out)
 	}
-	o := r.Rescue
-	o.File = r.file
+	if err != nil {
+		return nil, err
+	}
+
+	r.warnOfDesks(cfg)
+	return out, nil
+}
+
+func (r *restore) finishNode(ctx context.Context, o rescue.Options, out *Restored) (err error) {
+	o.OtherLogs = otherCopy
+	o.Listed = r.store.list.Logs
+	o.Backup = r.store.path(partLogs)
+	if r.store.list.ReplacesEarlier && o.Listed == nil {
+		o.OtherLogs = "nothing was changed; the folder still has the backup of an earlier release: see cityproof-node help backups#backups-of-earlier-releases"
+	}
+
+	var lone []*rescue.Restored
+	lone, out.Members, err = rescue.RestoreNode(ctx, o, r.scratch())
+	if len(lone) > 0 {
+		out.Restored = lone[0]
+		out.MoreLone = lone[1:]
+	}
+	return err
+}
+
+func (r *restore) finishHost(ctx context.Context, o rescue.Options, out *Restored) (err error) {
+	if o.URL != "" || o.Backup != "" {
+		return office.Misuse.Of(errors.New("this pilot has become an alliance, so it keeps its address, and its partners have the logs"),
+			"nothing was changed; leave out --url and --logs-from")
+	}
+	out.Recovery = filepath.Join(r.Dir, "recovery.json")
+	out.Host, err = rescue.RecoverHost(ctx, o, out.Recovery)
+	return err
+}
+
+// beginLogsAnew drops the folder's logs, because the restored pilot does not continue them.
+func (r *restore) beginLogsAnew() error {
+	cfg, err := config.LoadFile(r.file)
+	if err != nil {
+		return err
+	}
+	signer, err := readSigner(cfg)
+	if err != nil {
+		return err
+	}
+
+	if err := os.RemoveAll(r.store.path(partLogs)); err != nil {
+		return err
+	}
+	next := r.store.list
+	next.Logs = nil
+	return r.store.commit(next, signer)
+}
+
+func (r *restore) finishPilot(ctx context.Context, o rescue.Options, out *Restored) (err error) {
 	o.OtherRootKeys = otherRootKeys
 	o.OtherLogs = "nothing was changed; correct --logs-from, which takes an archive of this pilot, or the address of a copy"
 	if o.Backup == "" {
 		o.OtherLogs = otherLogs
 		if o.Listed = r.store.list.Logs; o.Listed == nil {
-			return nil, office.Refusal.Of(fmt.Errorf("the backup in %s has no logs, because the pilot has never run with it", r.Folder), otherLogs)
+			return office.Refusal.Of(fmt.Errorf("the backup in %s has no logs, because the pilot has never run with it", r.Folder), otherLogs)
 		}
 		if o.Backup, err = r.store.logs(); err != nil {
-			return nil, office.Refusal.Of(err, otherLogs)
+			return office.Refusal.Of(err, otherLogs)
 		}
 	}
 	if !exists(pilot.KeyFile(r.Dir, "root-1")) || !exists(pilot.KeyFile(r.Dir, "root-2")) {
-		return nil, office.Refusal.Of(errors.New("the restore lacks the root keys"), "nothing was changed; give --root-keys the secretariat's folder with root-1.key and root-2.key")
+		return office.Refusal.Of(errors.New("the restore lacks the root keys"), "nothing was changed; give --root-keys the secretariat's folder with root-1.key and root-2.key")
 	}
-	if out.Restored, err = rescue.Restore(ctx, o); err != nil {
-		return nil, err
+	if out.Restored, err = rescue.Restore(ctx, o); err != nil || r.Rescue.Backup == "" {
+		return err
 	}
-	r.warnOfDesks(cfg)
-	return out, nil
+
+	if err := r.beginLogsAnew(); err != nil {
+		r.warn("logs-stay", "the logs in %s could not be begun anew: %v. Before you start the pilot, run cityproof-node set-backup none, and then set-backup with an empty folder.", r.Folder, err)
+	}
+	return nil
 }
 
 // desksDir is where the desks are restored, also if the pilot had stopped serving them.
@@ -315,150 +419,6 @@ func (r *restore) warnOfDesks(cfg *config.Config) {
 	if len(r.desks.LeftOut) > 0 {
 		r.warn("desks-lost", "the copy of the desks lacks links and unusable names, such as %.200q.", r.desks.LeftOut)
 	}
-}
-
-// clear removes what a restore has written, but for scratchDir. The settings go first, so that what
-// is left after a kill counts as unfinished.
-func (r *restore) clear() error {
-	if err := os.Remove(r.file); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	entries, err := userfile.ReadOwnDir(r.Dir)
-	for _, e := range entries {
-		err = errors.Join(err, os.RemoveAll(filepath.Join(r.Dir, e.Name())))
-	}
-	return err
-}
-
-func (r *restore) unpack(ctx context.Context) error {
-	scratch := filepath.Join(r.Dir, scratchDir)
-	if err := r.clear(); err != nil {
-		return err
-	}
-	if err := os.MkdirAll(filepath.Dir(r.file), 0o700); err != nil {
-		return err
-	}
-	if err := durable.WriteFile(config.Mark(r.file), []byte(unpacking), 0o600); err != nil {
-		return err
-	}
-	if err := r.store.unpackKeys(r.keyCopies(), r.Sheet, r.Dir, scratch); err != nil {
-		return err
-	}
-	if err := r.mend(ctx, *r.store.list.newest(partKeys), r.Dir); err != nil {
-		return err
-	}
-	if err := r.takeRootKeys(); err != nil {
-		return office.Misuse.Of(err, "nothing was changed; correct --root-keys")
-	}
-	cfg, err := r.settle()
-	if err != nil {
-		return err
-	}
-	if err := r.chooseRootKeys(cfg, scratch); err != nil {
-		return err
-	}
-	if r.desks == nil {
-		return nil
-	}
-	if err := r.store.unpackDesks(ctx, *r.desks, r.Sheet, r.Desks, r.desksDir(cfg), scratch); err != nil {
-		return err
-	}
-	return r.mend(ctx, *r.desks, filepath.Join(r.desksDir(cfg), "cities"))
-}
-
-func (r *restore) chooseRootKeys(cfg *config.Config, scratch string) error {
-	if r.RootKeysFrom != "" {
-		return nil
-	}
-	newest, err := folder.NewestRoot(cfg.Members[0])
-	if err != nil {
-		return err
-	}
-	said, err := rootKeyChoice{store: r.store, sheet: r.Sheet, newest: newest, passphrase: r.Passphrase, dir: r.Dir, scratch: scratch}.choose()
-	for _, text := range said {
-		r.warn("other-root-key", "%s", text)
-	}
-	return err
-}
-
-func (r *restore) takeRootKeys() error {
-	if r.RootKeysFrom == "" {
-		return nil
-	}
-	keys := files{}
-	if err := keys.addFolder(rootKeysDir, r.RootKeysFrom); err != nil {
-		return err
-	}
-	maps.DeleteFunc(keys, func(name, _ string) bool { return filepath.Ext(name) != ".key" })
-	var packed bytes.Buffer
-	if _, err := keys.pack(&packed); err != nil {
-		return err
-	}
-	return rescue.Untar(&packed, r.Dir)
-}
-
-// settle fits the unpacked settings to this machine.
-func (r *restore) settle() (*config.Config, error) {
-	cfg, err := config.LoadFile(r.file)
-	if err != nil {
-		return nil, err
-	}
-	// The cities are unpacked in Dir. A gate's folder elsewhere could hold links, or another gate's files.
-	settings := map[string]any{"backup.folder": r.Folder, "cities": "../cities"}
-	if cfg.DesksFolder != "" && !IsWithin(cfg.DesksFolder, r.Dir) {
-		settings["desks_folder"] = "../desks"
-	}
-	if err := config.Edit(r.file, settings); err != nil {
-		return nil, err
-	}
-	if err := os.MkdirAll(filepath.Join(r.Dir, "cities"), 0o700); err != nil {
-		return nil, err
-	}
-	if cfg, err = config.LoadFile(r.file); err != nil {
-		return nil, err
-	}
-	dirs, err := nodeDirs(r.Dir, cfg)
-	if err != nil {
-		return nil, err
-	}
-	for _, dir := range dirs {
-		if err := r.findNamedFiles(dir); err != nil {
-			return nil, err
-		}
-		if err := r.findTray(dir); err != nil {
-			return nil, err
-		}
-	}
-	return cfg, nil
-}
-
-// findNamedFiles points each setting whose file this machine lacks at the saved copy, and removes the other copies.
-func (r *restore) findNamedFiles(dir string) error {
-	file := filepath.Join(dir, "node.yaml")
-	cfg, err := config.LoadFile(file)
-	if err != nil {
-		return nil //nolint:nilerr // Package rescue reports it, if the town is served.
-	}
-	settings := map[string]any{}
-	for setting, named := range namedFiles(cfg) {
-		copied := filepath.Join(namedDir, setting, filepath.Base(named))
-		switch {
-		case IsWithin(named, filepath.Join(dir, namedDir)):
-		case exists(named):
-			err = errors.Join(err, os.RemoveAll(filepath.Join(dir, namedDir, setting)))
-		case exists(filepath.Join(dir, copied)):
-			settings[setting] = copied
-			r.warn("file-elsewhere", "%s is not on this machine, so %s in %s names its saved copy.", named, setting, file)
-		}
-	}
-	if streets := cfg.Members[0].MapFile(); streets != "" && !exists(streets) {
-		r.warn("file-elsewhere", "the backup has no street map. Put it at %s again, or take map out of %s.", streets, file)
-	}
-	_ = os.Remove(filepath.Join(dir, namedDir)) // only if it is empty
-	if err != nil || len(settings) == 0 {
-		return err
-	}
-	return config.Edit(file, settings)
 }
 
 func (r *restore) warn(code, format string, args ...any) {

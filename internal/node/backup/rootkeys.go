@@ -28,7 +28,7 @@ type rootKeyChoice struct {
 // choose puts an older copy in the place of each root key that is not the pilot's, and says what it
 // has done. Where no copy of a key that is needed fits, the newest stays, and is refused later.
 func (c rootKeyChoice) choose() (said []string, _ error) {
-	for n := 1; !c.newest.IsGrown(); n++ {
+	for n := 1; c.newest != nil && !c.newest.IsGrown(); n++ {
 		name := rescue.RootKeyName(n)
 		file := filepath.Join(c.dir, rootKeysDir, name)
 		versions, isNeeded := c.store.list.versionsOf(name, c.sheet.recipient()), n <= rescue.RootKeysNeeded(c.newest)

@@ -4,14 +4,12 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
-	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/root"
-	"github.com/cityproof/cityproof/internal/audit/remote"
 	"github.com/cityproof/cityproof/internal/node/config"
-	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 )
 
@@ -19,13 +17,13 @@ const (
 	// poll is the time between two rounds.
 	poll = 3 * time.Second
 	// A part rests for restFactor times as long as a run takes, but at most for maxRest. So a small
-	// pilot is saved within seconds, and a large one is not kept busy.
+	// node is saved within seconds, and a large one is not kept busy.
 	restFactor = 20
 	maxRest    = 5 * time.Minute
-	// shortRest bounds the rest of the keys, and of a part that has failed.
+	// shortRest bounds the rest of the keys and the complaints, and of a part that has failed.
 	shortRest   = 15 * time.Second
 	scrubPeriod = 24 * time.Hour
-	// lastRoundTimeout bounds each of the two rounds at a stop: that of the logs, and that of keys and desks.
+	// lastRoundTimeout bounds each of the two rounds at a stop: that of the logs, and that of the other parts.
 	lastRoundTimeout = 10 * time.Second
 	// wholeFolder is the subject of a failure that stops all parts.
 	wholeFolder = "folder"
@@ -35,23 +33,26 @@ const (
 type Options struct {
 	// Config is the node's at its start. The runner reads the file again when it changes.
 	Config *config.Config
-	// Nodes reach the pilot at its public address.
-	Nodes *remote.Nodes
-	// Sizes returns those of the logs that the node keeps, by member, and the registry's under "".
-	Sizes func() map[string]uint64
-	Desks Desks
+	Logs   Logs
+	Desks  Desks
 }
 
-// Runner backs a running pilot up if its settings name a folder. Otherwise it reports that there is none.
+// Runner backs a running node up if its settings name a folder. Otherwise it reports that there is none.
+// Call Open, Run and Close one after the other. The other methods are safe at any time.
 type Runner struct {
 	opts     Options
 	first    *config.Config // as at the start
 	saver    saver
+	presence presence
+	reading  <-chan readHeads // of a look that has not ended, or nil
 	scrubbed time.Time
 	rest     map[string]time.Time     // until when, by part
 	took     map[string]time.Duration // by its last run
-	// logsWanted takes a channel, which Run closes once it has tried to save the logs.
-	logsWanted chan chan struct{}
+	isAhead  bool                     // A round has found the node behind its backup.
+
+	isHeld   atomic.Bool // Open has failed.
+	requests chan request
+	ended    chan struct{} // is closed when Run has returned
 
 	mu         sync.Mutex // guards the following
 	folder     string
@@ -61,6 +62,12 @@ type Runner struct {
 	parts      map[string]outcome // by part, and for wholeFolder
 }
 
+// request asks Run for a round, which may wait for the folder until the channel abandoned is closed.
+type request struct {
+	abandoned <-chan struct{}
+	answer    chan<- error
+}
+
 // outcome is how a part has fared.
 type outcome struct {
 	good     time.Time
@@ -68,89 +75,193 @@ type outcome struct {
 	failures int // in a row
 }
 
-// NewRunner returns a runner for the pilot of opts.Config.
+// NewRunner returns a runner for the node of opts.Config.
 func NewRunner(opts Options) *Runner {
 	cfg := opts.Config
-	dir := filepath.Dir(filepath.Dir(cfg.Members[0].Root))
-	s := saver{dir: dir, desks: opts.Desks, now: cfg.Now,
-		keptKeys: &kept[string]{}, keptDesks: &kept[string]{}, keptSettings: &kept[*config.Config]{}, keptRoot: &kept[*root.Root]{}}
-	return &Runner{opts: opts, first: cfg, logsWanted: make(chan chan struct{}), started: cfg.Now(), saver: s,
-		rest: map[string]time.Time{}, took: map[string]time.Duration{}, folder: cfg.Backup.Folder, isDeclined: cfg.Backup.IsDeclined, parts: map[string]outcome{}}
+	s := saver{
+		desks: opts.Desks, now: cfg.Now,
+		keptKeys: &kept[string]{}, keptComplaints: &kept[string]{}, keptDesks: &kept[string]{},
+		keptSettings: &kept[*config.Config]{}, keptRoot: &kept[*root.Root]{},
+	}
+	return &Runner{
+		opts: opts, first: cfg, saver: s, rest: map[string]time.Time{}, took: map[string]time.Duration{},
+		requests: make(chan request), ended: make(chan struct{}),
+		folder: cfg.Backup.Folder, isDeclined: cfg.Backup.IsDeclined, started: cfg.Now(), parts: map[string]outcome{},
+	}
 }
 
-// Run saves each part soon after it changes, until ctx ends.
-func (r *Runner) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		r.round(ctx, partLogs, partKeys, partRootKeys, partDesks)
+// Run saves each part soon after it changes, until ctx ends. The node must stop if it returns an error. That is
+// ErrReadable, or wraps rescue.ErrAhead.
+func (r *Runner) Run(ctx context.Context) error {
+	defer close(r.ended)
+	if r.isHeld.Load() {
+		return r.awaitFolder(ctx)
+	}
+
+	err := r.round(ctx, 0, allParts()...)
+	for ctx.Err() == nil && !r.isAhead {
 		select {
 		case <-ctx.Done():
 		case <-time.After(poll):
-		case saved := <-r.logsWanted:
-			delete(r.rest, partLogs)
-			r.round(ctx, partLogs)
-			close(saved)
+			err = r.round(ctx, 0, allParts()...)
+		case asked := <-r.requests:
+			err = r.answer(ctx, asked)
 		}
 	}
-	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastRoundTimeout)
-	defer cancel()
+	if r.isAhead {
+		return err
+	}
+	return nil
+}
+
+// Save has Run save the logs, the keys with the cards and stop lists, and the complaints, in a round that begins after the
+// call. It waits for the folder while ctx lasts. It returns nil if the folder then has all that, or the node has none.
+func (r *Runner) Save(ctx context.Context) error {
+	if r.isHeld.Load() {
+		return errors.New("the node has not been able to read its backup since it started")
+	}
+
+	answer := make(chan error, 1)
+	select {
+	case r.requests <- request{ctx.Done(), answer}:
+	case <-r.ended:
+		return errors.New("the node is stopping")
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+
+	select {
+	case err := <-answer:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// answer runs the round of a request. Once it has the folder, it finishes although the caller may have gone.
+func (r *Runner) answer(ctx context.Context, asked request) (err error) {
+	defer func() { asked.answer <- err }()
+	r.forgetRests()
+
+	const patience = time.Second
+	for {
+		err = r.round(ctx, patience, partLogs, partKeys, partComplaints)
+		if !errors.Is(err, errBusy) || ctx.Err() != nil {
+			break
+		}
+		select {
+		case <-asked.abandoned:
+			return err
+		default:
+		}
+	}
+	return err
+}
+
+// forgetRests makes the next round look at everything.
+func (r *Runner) forgetRests() {
 	clear(r.rest)
 	r.saver.forgetKept()
-	r.round(last, partKeys, partRootKeys, partDesks) // The logs' port is closed.
-	r.saver.forgetKept()
+	r.saver.logsGrowth = Growth{}
 }
 
-// CatchUp has Run save the logs at once, and waits a while for that. The node calls it before it closes its
-// port, because the backup would otherwise keep a text that was just erased for as long as the pilot is stopped.
-func (r *Runner) CatchUp() {
-	saved, late := make(chan struct{}), time.After(lastRoundTimeout)
+// Close saves all parts once more, if the node has run, and gives the folder up. The node calls it when it takes no
+// more requests, and its logs are still open.
+func (r *Runner) Close(ctx context.Context) {
+	defer r.presence.release()
+	defer r.saver.forgetKept()
 	select {
-	case r.logsWanted <- saved:
-	case <-late:
+	case <-r.ended:
+	default:
 		return
 	}
-	select {
-	case <-saved:
-	case <-late:
+
+	clear(r.rest)
+	r.saver.forgetKept()
+	for _, parts := range [][]string{{partLogs}, allParts()[1:]} {
+		if r.isHeld.Load() || r.isAhead {
+			return
+		}
+		last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastRoundTimeout)
+		_ = r.round(last, lastRoundTimeout/2, parts...) // Nobody is left to tell.
+		cancel()
 	}
 }
 
-func (r *Runner) round(ctx context.Context, parts ...string) {
+// Folder returns the backup's, or "".
+func (r *Runner) Folder() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.folder
+}
+
+var errNotWriter = errors.New("another machine may have taken over the logs, and only their writer saves them")
+
+// round saves those of some parts that don't rest. It waits for the folder for up to patience. Its error leaves out the
+// damaged files, for which an earlier copy stands in.
+func (r *Runner) round(ctx context.Context, patience time.Duration, parts ...string) error {
 	cfg := r.settings()
 	if cfg.Backup.Folder == "" {
-		return
+		r.presence.release()
+		return nil
 	}
+
 	s := &r.saver
-	err := s.begin(ctx, cfg, 0)
-	if errors.Is(err, errBusy) {
-		return
+	err := r.bePresent(ctx, cfg)
+	if err == nil {
+		err = s.begin(ctx, cfg, patience)
 	}
 	if err != nil {
-		r.note(wholeFolder, err)
-		return
+		if !errors.Is(err, errBusy) {
+			r.note(wholeFolder, err)
+		}
+		return err
 	}
 	defer s.store.close()
+	if !r.opts.Logs.IsWriter() {
+		return errNotWriter
+	}
+
 	if logs := s.store.list.Logs; logs != nil {
 		r.mu.Lock()
 		r.listed = logs.Made
 		r.mu.Unlock()
 	}
-	r.note(wholeFolder, errors.Join(s.tidy(), r.scrubDaily()))
+	untidy := errors.Join(s.tidy(), r.scrubDaily())
+	err = r.saveParts(ctx, parts)
+	if !r.isAhead {
+		r.note(wholeFolder, errors.Join(untidy, s.dropEarlier()))
+	}
+	return err
+}
+
+func (r *Runner) saveParts(ctx context.Context, parts []string) (failures error) {
 	for _, part := range parts {
 		begun := time.Now()
-		if begun.Before(r.rest[part]) || part != partLogs && r.mustKeepCopies() {
+		if begun.Before(r.rest[part]) || part != partLogs && r.saver.awaitsLogs() {
 			continue
 		}
+
 		err := r.save(ctx, part)
 		if ctx.Err() != nil {
-			return
+			return ctx.Err()
 		}
 		r.note(part, err)
+		if errors.Is(err, rescue.ErrAhead) {
+			r.isAhead = true
+			return err
+		}
+		if !isPartial(err) {
+			failures = errors.Join(failures, err)
+		}
+
 		took := time.Since(begun)
 		if part == partDesks {
-			took = min(took, desksWork(s.store.list.newest(partDesks)))
+			took = min(took, desksWork(r.saver.store.list.newest(partDesks)))
 		}
 		r.rest[part] = time.Now().Add(r.restAfter(part, took, err))
 	}
+	return failures
 }
 
 // desksWork returns the most that a copy of the desks takes to write. The rest of a run's time is spent
@@ -168,7 +279,7 @@ func desksWork(last *saved) time.Duration {
 func (r *Runner) restAfter(part string, took time.Duration, err error) time.Duration {
 	rest := restFactor * min(took, r.took[part])
 	r.took[part] = took
-	if err != nil && !isPartial(err) || part == partKeys || part == partRootKeys {
+	if err != nil && !isPartial(err) || part == partKeys || part == partRootKeys || part == partComplaints {
 		return min(rest, shortRest)
 	}
 	return min(rest, maxRest)
@@ -176,15 +287,19 @@ func (r *Runner) restAfter(part string, took time.Duration, err error) time.Dura
 
 // settings reads node.yaml again after a change. While that is damaged the last settings hold, and the part "keys" reports it.
 func (r *Runner) settings() *config.Config {
-	file := pilot.ConfigFile(r.saver.dir)
+	file := r.first.File()
+	if file == "" {
+		return r.first
+	}
 	cover := func(w *watch) { w.addFolder(filepath.Dir(file)) }
 	cfg, err := r.saver.keptSettings.get(r.saver.now(), cover, func() (*config.Config, error) { return config.LoadFile(file) })
-	if err != nil || cfg.Cities == "" {
+	if err != nil || hostsTowns(cfg) != hostsTowns(r.first) {
 		return r.opts.Config
 	}
 	if cfg.Backup != r.opts.Config.Backup {
 		clear(r.rest)
 		r.scrubbed, r.saver.signer = time.Time{}, nil
+		r.reading = nil
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.folder, r.isDeclined, r.started = cfg.Backup.Folder, cfg.Backup.IsDeclined, r.saver.now()
@@ -205,13 +320,6 @@ func (r *Runner) scrubDaily() error {
 	return nil
 }
 
-// mustKeepCopies reports whether the backup may be worth more than this pilot's folder.
-func (r *Runner) mustKeepCopies() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return errors.Is(r.parts[partLogs].err, rescue.ErrAhead) || r.saver.awaitsLogs()
-}
-
 func (r *Runner) save(ctx context.Context, part string) error {
 	s := &r.saver
 	switch part {
@@ -219,11 +327,12 @@ func (r *Runner) save(ctx context.Context, part string) error {
 		return s.saveKeys()
 	case partRootKeys:
 		return s.saveRootKeys()
+	case partComplaints:
+		return s.saveComplaints()
 	case partDesks:
 		return s.saveDesks(ctx)
 	}
-	from := rescue.Source{Place: strings.TrimSuffix(s.cfg.Members[0].URL, "/"), Nodes: r.opts.Nodes, Now: s.now}
-	return s.saveLogs(ctx, from, r.opts.Sizes())
+	return s.saveLogs(ctx, r.opts.Logs)
 }
 
 func (r *Runner) note(part string, err error) {

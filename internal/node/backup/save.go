@@ -10,7 +10,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"slices"
 	"time"
 
@@ -27,11 +26,11 @@ const (
 	keepDesks = 30 * 24 * time.Hour
 	// refreshList is how often the list gets a new time although nothing has changed.
 	refreshList = 5 * time.Minute
-	// refreshLogs is how often the logs are compared although the pilot's own have not grown. Once a day
+	// refreshLogs is how often the logs are compared although the node's own have not grown. Once a day
 	// such a run reads all of their backup.
 	refreshLogs = 6 * time.Hour
-	// refreshLeavers takes its place once a town has left, because that may erase a text elsewhere.
-	refreshLeavers = 15 * time.Minute
+	// refreshCopies takes its place once a town has left, because that may erase a text elsewhere.
+	refreshCopies = 15 * time.Minute
 )
 
 // Desks are the functions of package gate, which this one may not import. Each takes the gate's folder.
@@ -43,29 +42,32 @@ type Desks struct {
 	Restore  func(ctx context.Context, folder, zipFile string) error
 }
 
-// saver writes the parts of one pilot. It remembers only what spares work, so disks may be swapped.
+// saver writes the parts of one node. It remembers only what spares work, so disks may be swapped.
 type saver struct {
-	dir    string // the pilot's
 	desks  Desks
 	now    func() time.Time
 	signer *signingkey.Key
 
 	// These are of the present round.
 	cfg    *config.Config
-	newest *root.Root
+	newest *root.Root // nil unless the node hosts towns
 	store  *store
 
 	damaged map[string]bool // the hashes of copies that were read and found altered
 	// named and keysStamp are as at the last look that found the keys' hash to be keysHash.
 	named               files
 	keysStamp, keysHash string
-	logs                *rescue.Saved // of the last run, if that has succeeded
-	logsStamp           string        // of the files that it has left
+	// complaintsStamp is likewise. complaintsHash is empty if there were none.
+	complaintsStamp, complaintsHash string
 
-	// These spare a running pilot the reading of files that have not changed. A command has none.
-	keptKeys, keptDesks *kept[string] // their stamps
-	keptSettings        *kept[*config.Config]
-	keptRoot            *kept[*root.Root]
+	logs       *rescue.Saved // of the last run, if that has succeeded
+	logsGrowth Growth        // before that run
+	logsStamp  string        // of the files that it has left
+
+	// These spare a running node the reading of files that have not changed. A command has none.
+	keptKeys, keptComplaints, keptDesks *kept[string] // their stamps
+	keptSettings                        *kept[*config.Config]
+	keptRoot                            *kept[*root.Root]
 }
 
 // begin opens the folder for a round, after which the caller closes s.store.
@@ -77,10 +79,8 @@ func (s *saver) begin(ctx context.Context, cfg *config.Config, patience time.Dur
 		s.forgetKept()
 	}
 	s.cfg = cfg
-	if s.signer == nil {
-		if s.signer, err = readSigner(cfg); err != nil {
-			return err
-		}
+	if err := s.needSigner(cfg); err != nil {
+		return err
 	}
 	if s.newest, err = s.newestRoot(); err != nil {
 		return err
@@ -89,7 +89,17 @@ func (s *saver) begin(ctx context.Context, cfg *config.Config, patience time.Dur
 	return err
 }
 
+func (s *saver) needSigner(cfg *config.Config) (err error) {
+	if s.signer == nil {
+		s.signer, err = readSigner(cfg)
+	}
+	return err
+}
+
 func (s *saver) newestRoot() (*root.Root, error) {
+	if !hostsTowns(s.cfg) {
+		return nil, nil //nolint:nilnil // Only root keys and desks depend on it.
+	}
 	own := s.cfg.Members[0]
 	cover := func(w *watch) {
 		w.addFolder(filepath.Dir(own.Root))
@@ -97,6 +107,16 @@ func (s *saver) newestRoot() (*root.Root, error) {
 	}
 	return s.keptRoot.get(s.now(), cover, func() (*root.Root, error) { return folder.NewestRoot(own) })
 }
+
+// registry returns what a copy of this node has as its Registry.
+func (s *saver) registry() string {
+	if s.newest == nil {
+		return ""
+	}
+	return s.newest.Terms.Registry.Origin
+}
+
+func (s *saver) isPilot() bool { return s.newest != nil && !s.newest.IsGrown() }
 
 // placesOf returns the settings that say where the watched files are.
 func placesOf(cfg *config.Config) [5]string {
@@ -106,6 +126,7 @@ func placesOf(cfg *config.Config) [5]string {
 // forgetKept makes the next round look at each file, and ends the watches until then.
 func (s *saver) forgetKept() {
 	s.keptKeys.forget()
+	s.keptComplaints.forget()
 	s.keptDesks.forget()
 	s.keptSettings.forget()
 	s.keptRoot.forget()
@@ -171,17 +192,17 @@ func (s *saver) isUsable(c *saved) bool {
 	return err == nil && info.Size() == c.Size
 }
 
-// awaitsLogs reports whether the keys in the folder are from before a restore, and the logs have not
-// shown yet that this pilot continues that backup.
+// awaitsLogs reports whether the keys in the folder are from before a pilot's restore, and its logs are too.
+// The new versions of root.json would not fit the saved registry.
 func (s *saver) awaitsLogs() bool {
 	c := s.store.list.newest(partKeys)
-	return c != nil && c.Registry != s.newest.Terms.Registry.Origin && s.logs == nil && !s.newest.IsGrown()
+	return c != nil && s.isPilot() && c.Registry != s.registry() && s.logs == nil
 }
 
 // add writes a copy, and commits it in the place of earlier ones of its part that isReplaced chooses,
 // or that are of no use.
 func (s *saver) add(c *saved, fill func(io.Writer) error, isReplaced func(saved) bool) error {
-	c.Made, c.Recipient, c.Registry = s.now().UTC(), s.cfg.Backup.Recipient, s.newest.Terms.Registry.Origin
+	c.Made, c.Recipient, c.Registry = s.now().UTC(), s.cfg.Backup.Recipient, s.registry()
 	if err := s.store.write(c, fill); err != nil {
 		return err
 	}
@@ -197,10 +218,10 @@ func (s *saver) add(c *saved, fill func(io.Writer) error, isReplaced func(saved)
 // stampKeys returns a text that changes with the keys and settings. The named files are few and may lie
 // anywhere, so it looks at them each time.
 func (s *saver) stampKeys() (string, error) {
-	cover := func(w *watch) { watchPlainFiles(w, s.dir, s.cfg) }
+	cover := func(w *watch) { watchPlainFiles(w, Home(s.cfg), s.cfg) }
 	plain, err := s.keptKeys.get(s.now(), cover, func() (string, error) {
 		unlisted := intact.DamageError{}
-		seen, err := plainFiles(s.dir, s.cfg, unlisted)
+		seen, err := plainFiles(Home(s.cfg), s.cfg, unlisted)
 		return seen.stamp() + unlisted.Error(), err
 	})
 	return plain + s.named.stamp(), err
@@ -225,9 +246,9 @@ func (s *saver) saveKeys() error {
 	if s.isUsable(last) && stamp == s.keysStamp && last.Of == s.keysHash && last.Lacks == nil { // No stamp shows that a file can be read again.
 		return nil
 	}
-	all, named, damage, err := soundFiles(s.dir)
+	all, named, damage, err := soundFiles(s.cfg.File())
 	if err != nil {
-		return &ownFault{fmt.Errorf("the pilot's own node is damaged, so the last copy stays: %w", err), "Mend that file."}
+		return &ownFault{fmt.Errorf("the node's own files are damaged, so the last copy stays: %w", err), "Mend that file."}
 	}
 	c := &saved{Part: partKeys, Lacks: damage.Names()}
 	fill := func(w io.Writer) (err error) {
@@ -248,7 +269,10 @@ func (s *saver) saveKeys() error {
 
 // saveRootKeys adds a copy of those that are on the server and not in the backup. It never drops a key.
 func (s *saver) saveRootKeys() error {
-	keys, err := readRootKeys(s.dir, s.newest)
+	if s.newest == nil {
+		return nil
+	}
+	keys, err := readRootKeys(Home(s.cfg), s.newest)
 	if err != nil {
 		return &ownFault{err, "Let the pilot's user read that file."}
 	}
@@ -278,11 +302,11 @@ func (s *saver) saveRootKeys() error {
 
 // checkRootKeys returns an error if the folder and the sheet alone would not do for a restore.
 func (s *saver) checkRootKeys() error {
-	for n := 1; n <= rescue.RootKeysNeeded(s.newest) && !s.newest.IsGrown(); n++ {
+	for n := 1; s.isPilot() && n <= rescue.RootKeysNeeded(s.newest); n++ {
 		holder := s.store.list.holderOf(rescue.RootKeyName(n))
 		if !s.isUsable(holder) || holder.Of != keySetOf(s.newest) {
 			return &ownFault{fmt.Errorf("the backup has no copy of the present %s that the present sheet opens, and a restore needs it", rescue.RootKeyName(n)),
-				fmt.Sprintf("Put the root keys into %s/%s for a minute, readable for the pilot's user. They then stay in the backup.", s.dir, rootKeysDir)}
+				fmt.Sprintf("Put the root keys into %s/%s for a minute, readable for the pilot's user. They then stay in the backup.", Home(s.cfg), rootKeysDir)}
 		}
 	}
 	return nil
@@ -338,86 +362,10 @@ func (s *saver) saveDesks(ctx context.Context) error {
 
 func dayOf(t time.Time) string { return t.UTC().Format(time.DateOnly) }
 
-// saveLogs runs rescue.Backup if the backup lacks anything of the logs whose sizes are given.
-func (s *saver) saveLogs(ctx context.Context, from rescue.Source, sizes map[string]uint64) error {
-	dir, err := s.store.logs()
-	if err != nil {
-		return err
-	}
-	next := s.store.list
-	if s.newest.IsGrown() {
-		return s.dropLogs(dir)
-	}
-	if s.hasAll(dir, sizes) {
-		if from.Now().Sub(next.Logs.Made).Abs() < refreshList {
-			return nil
-		}
-		if stampTree(dir) == s.logsStamp { // Otherwise somebody has changed the backup, or swapped its disk.
-			next.Logs = &rescue.Saved{Made: from.Now().UTC(), Logs: next.Logs.Logs, Entries: next.Logs.Entries}
-			return s.store.commit(next, s.signer)
-		}
-	}
-	s.logs = nil
-	defer debug.FreeOSMemory() // The store and the replayed registry are of no use until the next run.
-	if from.First, err = folder.ReadRoot(s.cfg.Members[0].Root); err != nil {
-		return err
-	}
-	from.Newest, from.Progress = s.newest, func(_, _ uint64) {}
-	if next.Logs, err = rescue.Backup(ctx, from, dir); err != nil {
-		return err
-	}
-	if err := s.store.commit(next, s.signer); err != nil {
-		return err
-	}
-	s.logs, s.logsStamp = next.Logs, stampTree(dir)
-	return nil
-}
-
-// stampTree changes whenever a file below a folder does, or can no longer be listed.
-func stampTree(dir string) string {
-	all, unlisted := files{}, intact.DamageError{}
-	all.addTree(".", dir, unlisted)
-	return all.stamp() + unlisted.Error()
-}
-
-func (s *saver) hasAll(dir string, sizes map[string]uint64) bool {
-	listed := s.store.list.Logs
-	if s.logs == nil || listed == nil || listed.Entries != s.logs.Entries || s.logs.RootVersion != s.newest.Version || !rescue.IsThere(dir) {
-		return false
-	}
-	if age := s.now().Sub(s.logs.Made).Abs(); age >= refreshLogs || s.logs.HasLeavers && age >= refreshLeavers {
-		return false
-	}
-	for id, size := range sizes {
-		if size > s.logs.Sizes[id] {
-			return false
-		}
-	}
-	return true
-}
-
-// dropLogs ends the logs' backup of a pilot that has grown, once the saved settings say so. The
-// partners have every final entry, no restore takes this copy, and no erasure would reach it.
-func (s *saver) dropLogs(dir string) error {
-	next := s.store.list
-	if next.Logs == nil && !exists(dir) {
-		return nil
-	}
-	if err := s.saveKeys(); err != nil && !isPartial(err) {
-		return nil //nolint:nilerr // The part "keys" reports it.
-	}
-	next = s.store.list
-	next.Logs = nil
-	if err := s.store.commit(next, s.signer); err != nil {
-		return err
-	}
-	return os.RemoveAll(dir)
-}
-
 // isPartial reports whether a run has saved all but what is damaged.
 func isPartial(err error) bool { return errors.As(err, new(intact.DamageError)) }
 
-// ownFault is a failure whose cause lies in the pilot's folder, with its next step.
+// ownFault is a failure whose cause lies in the node's folder, with its next step.
 type ownFault struct {
 	error
 	step string

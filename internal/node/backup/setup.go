@@ -5,10 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -17,14 +17,16 @@ import (
 	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
-	"github.com/cityproof/cityproof/internal/node/pilot"
+	"github.com/cityproof/cityproof/internal/node/rescue"
+	"github.com/cityproof/cityproof/internal/office"
 )
 
 // signerFile returns the file of the key that signs the lists. A restore keeps it, so that the sheet holds.
 func signerFile(cfg *config.Config) string {
-	return filepath.Join(filepath.Dir(cfg.Members[0].Root), "keys", "backup.key")
+	return filepath.Join(filepath.Dir(cfg.File()), "keys", "backup.key")
 }
 
 func readSigner(cfg *config.Config) (*signingkey.Key, error) {
@@ -36,11 +38,15 @@ func readSigner(cfg *config.Config) (*signingkey.Key, error) {
 	return key, nil
 }
 
-// Try returns an error unless a folder can take the backup of the pilot in dir, which need not be
-// founded yet. It leaves nothing behind.
+// Try returns an error unless a folder can take the backup of the node in dir, or of a pilot that is yet to be
+// founded there. It leaves nothing behind.
 func Try(backup, dir string) error {
+	cfg, _ := config.LoadFile(ConfigFile(dir)) // It is nil before a founding.
+	if cfg != nil {
+		dir = Home(cfg)
+	}
 	if IsWithin(backup, dir) || IsWithin(dir, backup) {
-		return fmt.Errorf("the backup in %s and the pilot in %s would be lost together, because one folder is in the other", backup, dir)
+		return fmt.Errorf("the backup in %s and the node in %s would be lost together, because one folder is in the other", backup, dir)
 	}
 	if point := unmounted(backup, "/etc/fstab"); point != "" {
 		return fmt.Errorf("/etc/fstab has a disk for %s, which is not mounted", point)
@@ -51,7 +57,7 @@ func Try(backup, dir string) error {
 	} else if !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("making the backup's folder: %w", err)
 	}
-	if err := checkUnused(backup, dir); err != nil {
+	if err := checkUnused(backup, cfg); err != nil {
 		return err
 	}
 	probe := filepath.Join(backup, ".cityproof-probe")
@@ -61,24 +67,32 @@ func Try(backup, dir string) error {
 	return os.Remove(probe)
 }
 
-// checkUnused accepts an empty folder, and one with this pilot's backup.
-func checkUnused(backup, dir string) error {
+// checkUnused accepts an empty folder, and one with this node's backup. cfg is nil if there is no node yet.
+func checkUnused(backup string, cfg *config.Config) error {
 	if IsFolder(backup) {
-		return checkIsOwn(backup, dir)
+		return checkIsOwn(backup, cfg)
 	}
+
+	allowed := []string{listFile + ".new"}
+	if cfg != nil && admin.IsEarlierBackup(backup) {
+		if err := checkIsOwnEarlier(backup, cfg); err != nil {
+			return err
+		}
+		allowed = append(allowed, admin.EarlierBackupFiles(backup)...)
+	}
+
 	entries, err := userfile.ReadOwnDir(backup)
 	for _, e := range entries {
-		if e.Name() != listFile+".new" {
+		if !slices.Contains(allowed, e.Name()) {
 			return fmt.Errorf("%s holds %s, and the backup needs a folder of its own", backup, e.Name())
 		}
 	}
 	return err
 }
 
-func checkIsOwn(backup, dir string) error {
-	others := fmt.Errorf("%s holds the backup of another pilot", backup)
-	cfg, err := config.LoadFile(pilot.ConfigFile(dir))
-	if err != nil || !exists(signerFile(cfg)) {
+func checkIsOwn(backup string, cfg *config.Config) error {
+	others := fmt.Errorf("%s holds the backup of another node", backup)
+	if cfg == nil || !exists(signerFile(cfg)) {
 		return others
 	}
 	signer, err := readSigner(cfg)
@@ -92,29 +106,51 @@ func checkIsOwn(backup, dir string) error {
 	if err != nil {
 		return fmt.Errorf("the backup in %s: %w", backup, err)
 	}
-	return nil
+	return checkNotAhead(cfg, backup, nameOf(signer.Public()))
 }
 
-// Setup describes where a founded pilot is to back itself up.
+// checkIsOwnEarlier accepts a backup of a release up to 0.9.0 if it has nothing that the node lacks, because it will be deleted.
+func checkIsOwnEarlier(backup string, cfg *config.Config) error {
+	head, err := admin.EarlierBackupHead(backup)
+	if err != nil {
+		return fmt.Errorf("the earlier backup in %s can't be read, so it is not replaced: %w", backup, err)
+	}
+
+	for _, m := range cfg.Members {
+		origin, _ := m.Origin() // LoadFile has checked it.
+		trust, err := folder.ReadTrust(m.Trust)
+		if origin != head.Origin && (err != nil || !trust.Continues(head.Origin)) {
+			continue
+		}
+		if origin == head.Origin && isBehind(cfg, m, head) {
+			return office.Refusal.Of(rescue.Ahead(rescue.LogID(m), head),
+				"nothing was changed. This disk is an older copy, and must not sign again: go on with cityproof-node restore, as cityproof-node help backups#backups-of-earlier-releases says")
+		}
+		return nil
+	}
+	return fmt.Errorf("%s holds the backup of another log, %.200s", backup, head.Origin)
+}
+
+// Setup describes where a node is to back itself up.
 type Setup struct {
-	// Dir is the pilot's folder, and Folder the backup's.
+	// Dir is the node's folder, and Folder the backup's.
 	Dir, Folder string
-	// NewSheet ends the sheet that the pilot has. Without one it always gets a new one.
+	// NewSheet ends the sheet that the node has. Without one it always gets a new one.
 	NewSheet bool
 	// HandOver shows a new sheet's text to the operator, before the settings change. Unless she has kept
 	// it, it returns the file into which SetUp writes it. No other call sees its secret.
 	HandOver func(sheet string) (file string, err error)
-	Desks    Desks
-	Now      func() time.Time
+	// Warn is told what stays behind in the node's former folder.
+	Warn  func(text string)
+	Desks Desks
+	Now   func() time.Time
 }
 
-// SetUp tries and takes the folder, and writes it into the pilot's settings. The pilot may run. It then
-// makes the first copies of keys and desks; lacks says what is wrong with those. After an error, all is as it was.
+// SetUp tries and takes the folder, moves the backup that the node has into it, and writes it into the settings. The
+// node may run. It then makes the first copies of all but the logs; lacks says what is wrong with those. After an
+// error, all is as it was.
 func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	if o.Folder, err = filepath.Abs(o.Folder); err != nil {
-		return nil, err
-	}
-	if o.Dir, err = filepath.Abs(o.Dir); err != nil {
 		return nil, err
 	}
 	if err := Try(o.Folder, o.Dir); err != nil {
@@ -122,40 +158,85 @@ func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	}
 
 	// Two runs at once would each hand over a sheet, of which only one counts.
-	own, err := lockStore(ctx, filepath.Dir(pilot.ConfigFile(o.Dir)), 0)
+	file := ConfigFile(o.Dir)
+	keys := filepath.Join(filepath.Dir(file), "keys")
+	_ = os.Mkdir(keys, 0o700) // Only a node whose keys lie elsewhere lacks it.
+	own, err := lockStore(ctx, keys, 0)
 	if errors.Is(err, errBusy) {
-		return nil, errors.New("another command is setting up this pilot's backup")
+		return nil, errors.New("another command is setting up this node's backup")
 	} else if err != nil {
 		return nil, err
 	}
 	defer own.close()
 
-	cfg, err := config.LoadFile(pilot.ConfigFile(o.Dir))
+	cfg, err := config.LoadFile(file)
 	if err != nil {
 		return nil, err
 	}
+	s := &saver{desks: o.Desks, now: o.Now}
+	if err := o.checkFormer(ctx, cfg, s); err != nil {
+		return nil, err
+	}
+
 	written := &undo{}
-	signer, err := o.change(ctx, cfg, written)
-	if err != nil {
+	moving := &move{from: cfg.Backup.Folder, to: o.Folder}
+	defer moving.close()
+	if s.signer, err = o.change(ctx, cfg, moving, written); err != nil {
 		return nil, errors.Join(err, written.run())
 	}
-	// No copy for the earlier sheet may go while a power loss could bring the earlier settings back.
-	if err := durable.SyncDir(filepath.Dir(pilot.ConfigFile(o.Dir))); err != nil {
+	// No earlier copy may go while a power loss could bring the earlier settings back.
+	if err := durable.SyncDir(filepath.Dir(file)); err != nil {
 		return fmt.Errorf("the settings are changed, but may not be on the disk yet: %w", err), nil
 	}
-	s := &saver{dir: o.Dir, desks: o.Desks, now: o.Now, signer: signer}
+	if left := moving.emptyFormer(); left != "" {
+		o.Warn(left)
+	}
+
+	if isStandby(cfg) {
+		return nil, nil //nolint:nilnil // Only the writer saves.
+	}
 	return s.saveFirst(ctx, cfg), nil
+}
+
+// checkFormer refuses to leave a backup that is ahead of the node, and to end the sheet of a copy that stands in for a
+// damaged file.
+func (o Setup) checkFormer(ctx context.Context, cfg *config.Config, s *saver) error {
+	if cfg.Backup.Folder == "" || s.needSigner(cfg) != nil {
+		return nil //nolint:nilerr // change makes a new key, or reports this one.
+	}
+	if err := checkNotAhead(cfg, cfg.Backup.Folder, nameOf(s.signer.Public())); err != nil || !o.NewSheet {
+		return err
+	}
+
+	err := s.begin(ctx, cfg, lockTimeout)
+	if errors.Is(err, errBusy) {
+		return err
+	}
+	if err != nil {
+		return nil //nolint:nilerr // It has no copy that could be lost.
+	}
+	defer s.store.close()
+
+	if !s.awaitsLogs() && !isStandby(cfg) { // A file may have been damaged since the node last looked.
+		_ = s.saveKeys()
+		_ = s.saveDesks(ctx)
+	}
+	if needed := s.store.list.stoodIn(); needed != nil {
+		return office.Refusal.Of(fmt.Errorf("a new sheet would end the last good copy of what is damaged: %.400q", needed),
+			"nothing was changed; first mend or remove that, as cityproof-node help backups#one-damaged-file says. cityproof-node check-backups names the cause")
+	}
+	return nil
 }
 
 // change brings cfg and its file up to date. All that needs room is written before the sheet is handed
 // over, and the settings take effect in the last step.
-func (o Setup) change(ctx context.Context, cfg *config.Config, written *undo) (*signingkey.Key, error) {
+func (o Setup) change(ctx context.Context, cfg *config.Config, moving *move, written *undo) (*signingkey.Key, error) {
 	needsSheet := o.NewSheet || cfg.Backup.Recipient == "" || !exists(signerFile(cfg))
 	signer, err := needSigner(cfg, written)
 	if err != nil {
 		return nil, err
 	}
-	if err := take(ctx, o.Folder, cfg.Backup.Folder, signer, written); err != nil {
+	if err := moving.fill(ctx, signer, written); err != nil {
 		return nil, err
 	}
 	cfg.Backup.Folder = o.Folder
@@ -166,7 +247,7 @@ func (o Setup) change(ctx context.Context, cfg *config.Config, written *undo) (*
 		}
 		cfg.Backup.Recipient = sheet.recipient()
 	}
-	file := pilot.ConfigFile(o.Dir)
+	file := cfg.File()
 	staged := file + stagedSettings
 	defer func() { _ = os.Remove(staged) }() // It counts for nothing.
 	before, err := stage(file, staged, cfg.Backup)
@@ -185,7 +266,7 @@ func (o Setup) change(ctx context.Context, cfg *config.Config, written *undo) (*
 	if err := os.Rename(staged, file); err != nil {
 		return nil, err
 	}
-	if waiting := filepath.Join(o.Dir, SheetFile); needsSheet && resolved(sheetFile) != resolved(waiting) {
+	if waiting := filepath.Join(Home(cfg), SheetFile); needsSheet && resolved(sheetFile) != resolved(waiting) {
 		_ = os.Remove(waiting) // An earlier sheet may wait there.
 	}
 	return signer, nil
@@ -223,7 +304,7 @@ func needSigner(cfg *config.Config, written *undo) (*signingkey.Key, error) {
 		return readSigner(cfg)
 	}
 	if cfg.Backup.Recipient != "" { // If this run is interrupted, the next must still know that it needs a sheet.
-		file := pilot.ConfigFile(filepath.Dir(filepath.Dir(cfg.Members[0].Root)))
+		file := cfg.File()
 		if err := written.file(file); err != nil {
 			return nil, err
 		}
@@ -241,38 +322,7 @@ func needSigner(cfg *config.Config, written *undo) (*signingkey.Key, error) {
 	return key, folder.WriteKey(cfg.Members[0].Keys, signerFile(cfg), key)
 }
 
-// take gives an empty folder its first list, with the root keys of the former folder if that can be read.
-// They may have left the server.
-func take(ctx context.Context, dir, former string, signer *signingkey.Key, written *undo) error {
-	if IsFolder(dir) {
-		return nil
-	}
-	written.folder(dir)
-	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	s, first := &store{dir: dir}, list{Version: 1}
-	if err := s.commit(first, signer); err != nil {
-		return err
-	}
-	if former == "" || former == dir {
-		return nil
-	}
-	from, err := openStore(ctx, former, nameOf(signer.Public()), time.Minute)
-	if err != nil {
-		return nil //nolint:nilerr // The first copies say if the root keys are missing.
-	}
-	defer from.close()
-	for _, c := range from.list.Copies {
-		if c.Part == partRootKeys && durable.Replace(s.path(c.File), 0o600, func(w io.Writer) error { return from.copyTo(w, c) }) == nil {
-			first.Copies = append(first.Copies, c)
-		}
-	}
-	first.Serial = from.list.Serial
-	return s.commit(first, signer)
-}
-
-// saveFirst saves all that needs no running pilot, so that the sheet works at once, and the root keys may leave.
+// saveFirst saves all that needs no running node, so that the sheet works at once, and the root keys may leave.
 func (s *saver) saveFirst(ctx context.Context, cfg *config.Config) error {
 	if err := s.begin(ctx, cfg, lockTimeout); err != nil {
 		return err
@@ -285,7 +335,7 @@ func (s *saver) saveFirst(ctx context.Context, cfg *config.Config) error {
 		return err
 	}
 	var said []string
-	for _, err := range []error{s.saveKeys(), s.saveRootKeys(), s.saveDesks(ctx)} { // They don't depend on each other.
+	for _, err := range []error{s.saveKeys(), s.saveRootKeys(), s.saveComplaints(), s.saveDesks(ctx)} { // They don't depend on each other.
 		if own, is := errors.AsType[*ownFault](err); is {
 			said = append(said, fmt.Sprintf("%v. %s", err, own.step))
 		} else if isPartial(err) {

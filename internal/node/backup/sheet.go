@@ -15,7 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ground/textfile"
 )
 
-// SheetFile is the name in a pilot's folder under which a sheet waits if no terminal could show it.
+// SheetFile is the name in a node's Home under which a sheet waits if no terminal could show it.
 const SheetFile = "backup-sheet.txt"
 
 const (
@@ -46,18 +46,18 @@ func (s *Sheet) format(address, folder string, now time.Time) string {
 	for i := 0; i < len(s.signer); i += 4 {
 		groups = append(groups, s.signer[i:i+4])
 	}
-	return fmt.Sprintf(`# Backup sheet of the Cityproof pilot at %s
+	return fmt.Sprintf(`# Backup sheet of the Cityproof node at %s
 # Made on %s, for the backup in %q.
 #
 # Print it, and keep it apart from the server and from the backup.
-# Without it, the backup's keys and drafts can't be read. With it, anybody can.
+# Without it, the backup's keys, complaints and drafts can't be read. With it, anybody can.
 
 %s
 # %s %s
 
 # To restore on a new machine, mount the backup and run:
 #   cityproof-node restore FOLDER --dir NEW
-# It asks for the two lines above, and for the root keys' passphrase.
+# It asks for the two lines above, and for the passphrase of a pilot's root keys.
 # If you have this sheet as a file, add --sheet FILE.
 `, address, now.UTC().Format(time.DateOnly), folder, s.identity, signerLabel, strings.Join(groups, " "))
 }

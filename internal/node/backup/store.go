@@ -24,8 +24,10 @@ import (
 
 const (
 	listFile = "list"
-	maxList  = 16 << 20
-	// lockTimeout is how long a command waits for a run of the pilot to end.
+	// stagedLogs is where a move puts the logs until it has read them.
+	stagedLogs = "logs.new"
+	maxList    = 16 << 20
+	// lockTimeout is how long a command waits for a round of the node to end.
 	lockTimeout = 5 * time.Minute
 )
 
@@ -142,7 +144,7 @@ func nameOfCopy(part string, made time.Time, serial int) string {
 // serialOf reads a name of nameOfCopy.
 func serialOf(name string) (serial int, isCopy bool) {
 	stem, _, _ := strings.Cut(name, ".")
-	for _, part := range []string{partKeys, partRootKeys, partDesks} {
+	for _, part := range []string{partKeys, partRootKeys, partComplaints, partDesks} {
 		rest, isOfPart := strings.CutPrefix(stem, part+"-")
 		if !isOfPart || len(rest) <= len(time.DateOnly) {
 			continue
@@ -201,6 +203,9 @@ func (s *store) isListed(file string) bool {
 func (s *store) removeLeftovers() error {
 	entries, err := os.ReadDir(s.dir)
 	for _, e := range entries {
+		if e.Name() == stagedLogs {
+			err = errors.Join(err, os.RemoveAll(s.path(stagedLogs)))
+		}
 		name, isUnfinished := strings.CutSuffix(e.Name(), ".new")
 		_, isCopy := serialOf(name)
 		if isCopy && (isUnfinished || !s.isListed(name) && !strings.HasPrefix(name, partRootKeys)) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io/fs"
 	"os"
-	"path/filepath"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/ground/durable"
@@ -36,13 +35,8 @@ func (u *undo) file(path string) error {
 // folder notes that a folder has no list and no copies, and may be missing.
 func (u *undo) folder(dir string) {
 	isNew := !exists(dir)
-	u.steps = append(u.steps, func() (err error) {
-		entries, _ := os.ReadDir(dir) // It may not have been made.
-		for _, e := range entries {
-			if _, isCopy := serialOf(e.Name()); isCopy || e.Name() == listFile {
-				err = errors.Join(err, os.Remove(filepath.Join(dir, e.Name())))
-			}
-		}
+	u.steps = append(u.steps, func() error {
+		err := removeBackup(dir)
 		if err != nil || !isNew {
 			return err
 		}

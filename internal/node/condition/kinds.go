@@ -54,7 +54,7 @@ func (n Name) kind() kind {
 	case BackupFailed:
 		return kind{title: "the last backup failed", hasOneCause: true}
 	case BackupMissing:
-		return kind{title: "the pilot has no backup", patience: time.Hour}
+		return kind{title: "the node has no backup", patience: time.Hour}
 	case BackupOld:
 		return kind{title: "the backup is old", patience: 15 * time.Minute, hasOneCause: true}
 	case BackupSheet:

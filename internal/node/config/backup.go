@@ -5,12 +5,13 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"slices"
 	"strings"
 
 	"filippo.io/age"
 )
 
-// Backup says where a pilot backs itself up. The zero value means that it does not.
+// Backup says where a node backs itself up. The zero value means that it does not.
 type Backup struct {
 	Folder string `yaml:"folder"`
 	// Recipient is the public half of the age key on the printed sheet.
@@ -19,7 +20,7 @@ type Backup struct {
 	IsDeclined bool `yaml:"-"`
 }
 
-// NoBackup stands in place of a folder, as the operator's word that the pilot shall not back itself up.
+// NoBackup stands in place of a folder, as the operator's word that the node shall not back itself up.
 const NoBackup = "none"
 
 func (b *Backup) setDefaults() {
@@ -28,7 +29,7 @@ func (b *Backup) setDefaults() {
 	}
 }
 
-// IsPublic reports whether the member's address leads to more than the visitor's own machine. A pilot at
+// IsPublic reports whether the member's address leads to more than the visitor's own machine. A node at
 // any other address is a rehearsal.
 func (m *Member) IsPublic() bool {
 	u, err := url.Parse(m.URL)
@@ -43,8 +44,9 @@ func (c *Config) checkBackup() error {
 	if c.Backup.Folder == "" {
 		return nil
 	}
-	if c.Cities == "" {
-		return errors.New("backup.folder: only a pilot backs itself up; other nodes have cityproof-node backup")
+	registries := slices.DeleteFunc(slices.Clone(c.Members), func(m Member) bool { return !m.Registry })
+	if len(registries) > 1 {
+		return errors.New("backup.folder: a backup holds one registry, so give each a node of its own")
 	}
 	if _, err := age.ParseX25519Recipient(c.Backup.Recipient); err != nil { //nolint:staticcheck // The format of a backup has X25519.
 		return fmt.Errorf("backup.recipient: want the key that cityproof-node set-backup writes: %w", err)

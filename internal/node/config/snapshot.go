@@ -68,7 +68,7 @@ func (s *Snapshot) compare() ([]string, error) {
 }
 
 // startValues returns each setting that is not empty as a text, which covers the content of its file. It
-// leaves out the backup, which a running pilot reads again.
+// leaves out the backup, which a running node reads again.
 func (c *Config) startValues() map[string]string {
 	atStart := *c
 	atStart.Backup = Backup{}

@@ -6,8 +6,7 @@ import (
 	"github.com/cityproof/cityproof/internal/node/config"
 )
 
-// CheckpointDir is where a checkpoint lies while it is copied: on the same disk, so that its tables
-// are links.
+// CheckpointDir is where releases up to 0.9.0 kept a copy of the data during a backup.
 func CheckpointDir(m config.Member) string { return filepath.Clean(m.Data) + ".checkpoint" }
 
 // LostMark returns a file in a state directory that replaces a lost one. It stays until the witnesses

@@ -29,7 +29,7 @@ func LogKeys(keys config.Keys) (ed, pq *signingkey.Key, err error) {
 		pq, err = signingkey.ReadFile(keys.LogMLDSA44, ask)
 	}
 	if errors.Is(err, fs.ErrNotExist) {
-		err = fmt.Errorf("%w: put the log's key back from its safe copy; without one, see cityproof-node help runbook#when-something-is-lost", err)
+		err = fmt.Errorf("%w: put the log's key back from the node's backup; without one, see cityproof-node help runbook#when-something-is-lost", err)
 	}
 	return ed, pq, err
 }

@@ -1,23 +1,17 @@
 package rescue
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/cityproof/cityproof/internal/alliance/entry"
 	"github.com/cityproof/cityproof/internal/alliance/root"
@@ -31,75 +25,10 @@ import (
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/peers/mirror"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
-	"github.com/cityproof/cityproof/internal/tlog/proof"
 	"github.com/cityproof/cityproof/internal/tlog/tile"
 )
 
-// The files of a backup.
-const (
-	headsFile = "heads"
-	logsDir   = "logs"
-)
-
-// heads says what a backup holds. Its store may have more, from a run that was interrupted.
-type heads struct {
-	Version int       `json:"version"` // 1
-	Pilot   string    `json:"pilot"`   // the fingerprint of the first root.json
-	Made    time.Time `json:"made"`
-	Checked time.Time `json:"checked"` // when all of the store was last read
-	// Final has a note for each member's id, and the registry's under "". That of an empty log is empty.
-	Final map[string]string `json:"final"`
-}
-
-func readHeads(dir string, first *root.Root) (*heads, error) {
-	b, err := userfile.Read(filepath.Join(dir, headsFile), audit.MaxSaved)
-	if err != nil {
-		return nil, err
-	}
-	h := &heads{}
-	switch sum, rest, _ := bytes.Cut(b, []byte("\n")); {
-	case string(sum) != fmt.Sprintf("%x", sha256.Sum256(rest)):
-		return nil, fmt.Errorf("the backup in %s is damaged: its file %s does not match its checksum", dir, headsFile)
-	case json.Unmarshal(rest, h) != nil || h.Version != 1:
-		return nil, fmt.Errorf("the backup in %s needs a newer program", dir)
-	case h.Pilot != first.ID.String():
-		return nil, fmt.Errorf("%s holds the backup of another pilot, whose first root.json has the fingerprint %.64s", dir, h.Pilot)
-	}
-	return h, nil
-}
-
-// head returns that of a member's log, or of the registry. It does not verify the note.
-func (h *heads) head(id string) checkpoint.Checkpoint {
-	if head, err := checkpoint.Unverified([]byte(h.Final[id])); err == nil {
-		return head
-	}
-	return checkpoint.Checkpoint{Root: proof.EmptyRoot()}
-}
-
-// open returns a log in a backup's store, without what lies beyond its head. Logs are filed by member,
-// so that a restored pilot can go on with the same backup.
-func (h *heads) open(ctx context.Context, store *mirrorstore.Store, id string) (*mirrorstore.Log, error) {
-	log, err := store.Log(sha256.Sum256([]byte(id)))
-	if err != nil {
-		return nil, err
-	}
-	if size, _ := log.Head(); size > h.head(id).Size {
-		err = log.Cut(ctx, h.head(id).Size)
-	}
-	return log, err
-}
-
-// entries counts those of all logs.
-func (h *heads) entries() (sum uint64) {
-	for id := range h.Final {
-		sum += h.head(id).Size
-	}
-	return sum
-}
-
-func logName(id string) string { return cmp.Or(id, "the registry") }
-
-// Source is where a backup comes from.
+// Source is a pilot as its readers see it.
 type Source struct {
 	First *root.Root // version 1
 	// Newest is a later version that is trusted, or nil. No crossing is followed without it.
@@ -116,83 +45,26 @@ type Source struct {
 // followerLag is how long a follower may take to look at each log of the largest pilot once.
 const followerLag = 15 * time.Minute
 
-// Saved says what a backup holds.
-type Saved struct {
-	Made    time.Time `json:"made"`
-	Logs    int       `json:"logs"`
-	Entries uint64    `json:"entries"`
-	New     uint64    `json:"new_entries"`
-	// Sizes has that of each member's log, and the registry's under "".
-	Sizes map[string]uint64 `json:"-"`
-	// RootVersion is that of the root.json by which the heads were verified.
-	RootVersion int64 `json:"-"`
-	// HasLeavers says that a town has left the pilot. It may erase a text while none of these logs grows.
-	HasLeavers bool `json:"-"`
-}
-
-// UnreadError says that the pilot has not shown a final head of each log.
-type UnreadError struct{ error }
-
-func (e *UnreadError) Unwrap() error { return e.error }
-
-// ErrAhead says that a backup must not be continued by this pilot.
-var ErrAhead = errors.New("the backup has entries that the pilot lacks, so it may be the one to restore: keep it, and choose another folder")
-
-// Backup brings the backup in dir up to date, or makes one. Whenever it is interrupted, dir holds the
-// old backup or the new one.
-func Backup(ctx context.Context, from Source, dir string) (_ *Saved, err error) {
-	lock, err := lockBackup(dir, true)
+// Backup copies all logs of a pilot into dir, each up to a final head. A restore reads an archive or a follower with it.
+func Backup(ctx context.Context, from Source, dir string) (*Saved, error) {
+	found, members, err := from.heads(ctx)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = lock.Close() }() // only locked
-	old, err := readHeads(dir, from.First)
-	if errors.Is(err, fs.ErrNotExist) {
-		old = &heads{Checked: from.Now()}
-	} else if err != nil {
-		return nil, err
-	}
-	var next *heads
-	var members *roster.Roster
-	var asking errgroup.Group // Checking signatures and opening the store are nearly all of a later run.
-	asking.Go(func() (err error) { next, members, err = from.heads(ctx); return err })
-	store, err := mirrorstore.Open(filepath.Join(dir, logsDir), mirrorstore.Options{})
-	if err != nil {
-		return nil, cmp.Or(asking.Wait(), err)
-	}
-	defer func() { err = errors.Join(err, store.Close()) }()
-	if err := asking.Wait(); err != nil {
-		return nil, &UnreadError{err}
-	}
-	if next.Checked = old.Checked; next.Made.Sub(old.Checked).Abs() > 24*time.Hour {
-		next.Checked = next.Made
-	}
-	out, logs := &Saved{Made: next.Made, Logs: len(next.Final), Sizes: map[string]uint64{}}, map[string]*mirrorstore.Log{}
-	out.RootVersion = cmp.Or(from.Newest, from.First).Version
-	out.HasLeavers = slices.ContainsFunc(members.Members(), func(m *roster.Member) bool { return m.LeftPilot })
-	for _, id := range slices.Sorted(maps.Keys(next.Final)) {
-		head := next.head(id)
-		if logs[id], err = old.open(ctx, store, id); err == nil {
-			err = from.copy(ctx, logs[id], head, members.Member(id))
+
+	var logs []Log
+	for id, note := range found.Final {
+		log := Log{ID: id, Final: []byte(note), Member: members.Member(id)}
+		if head := found.head(id); head.Size > 0 {
+			if log.From, _, err = client.LogAt(ctx, from.Nodes.Open, from.Place, head.Origin); err != nil {
+				return nil, fmt.Errorf("the log of %s: %w", logName(id), err)
+			}
 		}
-		if err == nil && !next.Checked.Equal(old.Checked) {
-			err = readAll(ctx, logs[id], head)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("saving the log of %s: %w", logName(id), err)
-		}
-		out.Entries, out.New = out.Entries+head.Size, out.New+head.Size-min(head.Size, old.head(id).Size)
-		out.Sizes[id] = head.Size
-		from.Progress(uint64(len(logs)), uint64(len(next.Final)))
+		logs = append(logs, log)
 	}
-	b, _ := json.Marshal(next) // It has only texts and times.
-	if err := durable.WriteFile(filepath.Join(dir, headsFile), fmt.Appendf(nil, "%x\n%s", sha256.Sum256(b), b), 0o600); err != nil {
-		return nil, err
-	}
-	for id, log := range logs { // Not before: the old heads lack these notices.
-		err = errors.Join(err, mirror.EraseNow(ctx, log, members.Member(id)))
-	}
-	return out, err
+
+	list := func(context.Context, []string) ([]Log, error) { return logs, nil }
+	return Save(ctx, Saving{Logs: list, Pilot: found.Pilot, Made: found.Made, Progress: from.Progress}, dir)
 }
 
 // lockBackup keeps other runs out of a folder. It refuses links, by which whoever has that disk could
@@ -204,7 +76,7 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 	err := userfile.WalkOwn(os.DirFS(dir), func(path string, d fs.DirEntry) error {
 		isForeign := path != "." && !strings.HasPrefix(path, headsFile) && !strings.HasPrefix(path, logsDir)
 		if !d.IsDir() && !d.Type().IsRegular() || toWrite && isForeign {
-			return fmt.Errorf("%s is no part of a pilot's backup: choose a folder of its own", path)
+			return fmt.Errorf("%s is no part of a backup: choose a folder of its own", path)
 		}
 		return nil
 	})
@@ -219,6 +91,68 @@ func lockBackup(dir string, toWrite bool) (io.Closer, error) {
 		return nil, errors.Join(fmt.Errorf("another backup or restore is using %s: wait for it", dir), f.Close())
 	}
 	return durable.Lock{File: f}, nil
+}
+
+// copyBackup copies the store of the backup in dir into scratch, because opening a store changes it.
+func copyBackup(dir, scratch string) (*heads, error) {
+	lock, err := lockBackup(dir, false)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { _ = lock.Close() }() // only locked
+
+	h, err := readHeads(dir)
+	if err == nil {
+		err = copyStore(dir, filepath.Join(scratch, logsDir))
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("%s is no whole backup: it needs both %s and %s", dir, headsFile, logsDir)
+	}
+	return h, err
+}
+
+// CopyLogs copies the backup in dir into a new folder, and reads that copy to its end.
+func CopyLogs(ctx context.Context, dir, to string) error {
+	h, err := copyBackup(dir, to)
+	if err != nil {
+		return err
+	}
+	if err := h.readLogs(ctx, to); err != nil {
+		return err
+	}
+	if err := h.write(to); err != nil {
+		return err
+	}
+	return syncFolders(to)
+}
+
+func syncFolders(dir string) error {
+	return userfile.WalkOwn(os.DirFS(dir), func(path string, d fs.DirEntry) error {
+		if !d.IsDir() {
+			return nil
+		}
+		return durable.SyncDir(filepath.Join(dir, path))
+	})
+}
+
+// readLogs finds damage in the store below dir.
+func (h *heads) readLogs(ctx context.Context, dir string) (err error) {
+	store, err := mirrorstore.Open(filepath.Join(dir, logsDir), mirrorstore.Options{})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, store.Close()) }()
+
+	for id := range h.Final {
+		log, err := h.open(ctx, store, id)
+		if err == nil {
+			err = readAll(ctx, log, h.head(id))
+		}
+		if err != nil {
+			return fmt.Errorf("the log of %s: %w", logName(id), err)
+		}
+	}
+	return nil
 }
 
 // copyStore copies the store of the backup in dir into another folder.
@@ -238,7 +172,7 @@ func copyStore(dir, to string) error {
 			return err
 		}
 		_, err = io.Copy(out, in)
-		return errors.Join(err, out.Close())
+		return errors.Join(err, out.Sync(), out.Close())
 	})
 }
 
@@ -249,14 +183,16 @@ func IsThere(dir string) bool {
 	return noHeads == nil && noLogs == nil
 }
 
-// Members returns the ids of all members, and of the present ones that sign at a served desk.
+// Members returns the ids of the members whose logs the host saves, and of the present ones that sign at a served desk.
 func (s Source) Members(ctx context.Context) (all, served []string, err error) {
 	_, r, err := s.heads(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
 	for _, m := range r.Members() {
-		all = append(all, m.ID())
+		if !s.Newest.IsGrown() || m.SharesProcess && !m.Left {
+			all = append(all, m.ID())
+		}
 		if m.IsServed() && !m.Left {
 			served = append(served, m.ID())
 		}
@@ -269,7 +205,7 @@ func (s Source) Members(ctx context.Context) (all, served []string, err error) {
 func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 	const tries = 20
 	for try := 1; ; try++ {
-		h := &heads{Version: 1, Pilot: s.First.ID.String(), Made: s.Now().UTC()}
+		h := &heads{Pilot: s.First.ID.String(), Made: s.Now().UTC()}
 		found, err := audit.Heads(ctx, audit.AllianceOptions{Root: cmp.Or(s.Newest, s.First), Open: s.Nodes.Open, From: []string{s.Place}, AsOf: h.Made, Cache: s.Nodes.Cache})
 		if err != nil {
 			return nil, nil, err
@@ -295,36 +231,7 @@ func (s Source) heads(ctx context.Context) (*heads, *roster.Roster, error) {
 	}
 }
 
-func (s Source) copy(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint, m *roster.Member) error {
-	size, hash := log.Head()
-	mayEraseLater := m != nil && m.LeftPilot && size > 0
-	if size == head.Size && hash == head.Root && !mayEraseLater {
-		return nil
-	}
-	from, _, err := client.LogAt(ctx, s.Nodes.Open, s.Place, head.Origin)
-	if size > head.Size || err == nil && errors.Is(tile.NewTree(from, head.Size, head.Root).VerifyPrefix(ctx, size, hash), proof.ErrMismatch) {
-		return ErrAhead
-	}
-	if err != nil {
-		return err
-	}
-	return mirror.Follow(ctx, log, head, mirror.Log{Member: m, Registry: m == nil, Sources: append([]mirror.Source{from}, s.witnessesCopies(head.Origin)...)})
-}
-
-// witnessesCopies returns further sources once the pilot has grown. A partner's head may be final before the host has copied it.
-func (s Source) witnessesCopies(origin string) (all []mirror.Source) {
-	if !s.Newest.IsGrown() {
-		return nil
-	}
-	for _, w := range s.Newest.Witnesses {
-		if copied, err := s.Nodes.Reader(client.MirrorURL(w.URL, origin)); err == nil {
-			all = append(all, copied)
-		}
-	}
-	return all
-}
-
-// readAll finds damage in a stored log while there is still a pilot to copy.
+// readAll finds damage in a stored log while there is still a node to copy.
 func readAll(ctx context.Context, log *mirrorstore.Log, head checkpoint.Checkpoint) error {
 	damage := log.Used(func(u mirrorstore.Use) error {
 		_, err := log.Attachment(u.Attachment)

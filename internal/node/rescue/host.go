@@ -19,22 +19,22 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/receipt"
 	"github.com/cityproof/cityproof/internal/ground/durable"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/node/admin"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/hosting"
 	"github.com/cityproof/cityproof/internal/node/pilot"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/membership"
-	"github.com/cityproof/cityproof/internal/peers/peerstore"
 )
 
 const recovering = "recover-host"
 
 // Recovered says what RecoverHost has prepared.
 type Recovered struct {
-	Batch *membership.Batch
+	Batch *membership.Batch `json:"-"`
 	// Hidden are the folders of towns that are no members, or no longer run here.
-	Hidden []string
+	Hidden []string `json:"set_aside,omitempty"`
 }
 
 // hostRecovery is one run of RecoverHost.
@@ -184,12 +184,7 @@ func (r *hostRecovery) rekeyHost(m *roster.Member) error {
 	if err := config.Edit(r.File, r.cfg.GossipSettings(e.GetGrpc())); err != nil { // The copy may be older than the crossing.
 		return err
 	}
-	// A node that finds its state lost, and no store in it, takes these keys for the lost ones.
-	heads, err := peerstore.Open(r.cfg.Members[0].State, []string{e.GetWitnessVkey(), e.GetMirrorVkey()}, peerstore.Options{})
-	if err != nil {
-		return err
-	}
-	return heads.Close()
+	return openFirstHeads(r.cfg.Members[0])
 }
 
 // rekey gives a member new keys for its log and for some roles, and adds the act about them to the batch.
@@ -202,6 +197,14 @@ func (r *hostRecovery) rekey(m *roster.Member, file string, roles ...signingkey.
 	if err := s.installAsLost(file, 0); err != nil {
 		return nil, err
 	}
+	own, err := config.LoadFile(file)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.warnUnread(admin.RefillTray(own.Members[0], r.Receipts)); err != nil {
+		return nil, err
+	}
+
 	e := proto.CloneOf(m.Entry)
 	if err := membership.PutKeys(e, s.keys...); err != nil {
 		return nil, err

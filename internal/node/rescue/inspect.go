@@ -1,7 +1,6 @@
 package rescue
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -21,7 +20,7 @@ import (
 
 // A Finding is what is wrong with a backup, or what it holds if nothing is.
 type Finding struct {
-	Backup string `json:"backup"` // "keys", "logs" or "desks"
+	Backup string `json:"backup"` // "keys", "logs", "complaints" or "desks"
 	State  string `json:"state"`
 	Text   string `json:"text"`
 }
@@ -60,14 +59,14 @@ func Lacking(backup, what string, names []string) Finding {
 	return Finding{backup, Incomplete, "it lacks " + what + ": " + text}
 }
 
-// MaxAge is how old the backup of a pilot's logs may be.
+// MaxAge is how old the backup of a node's logs may be.
 const MaxAge = time.Hour
 
-// Inspector compares backups with a pilot. It calls one good only if the first half of a restore
+// Inspector compares backups with a node. It calls one good only if the first half of a restore
 // passes. Call RootKeysIn before Logs, which then uses the saved keys too.
 type Inspector struct {
-	// Dir is the pilot's folder, and Newest its newest root.json.
-	Dir    string
+	// Config is the node's. Newest is the newest root.json of a pilot or a grown host, and otherwise nil.
+	Config *config.Config
 	Newest *root.Root
 	// Members are the ids of those whose logs must be there.
 	Members []string
@@ -79,7 +78,7 @@ type Inspector struct {
 	holders  []*signingkey.Key
 }
 
-// Logs reads all saved logs of a pilot that has not grown. listed is as in Options.
+// Logs reads all saved logs. listed is as in Options.
 func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding {
 	h, err := i.readLogs(ctx, dir, listed)
 	if err != nil {
@@ -94,18 +93,25 @@ func (i *Inspector) Logs(ctx context.Context, dir string, listed *Saved) Finding
 	case len(lacks) > 0:
 		return Lacking("logs", "these members", lacks)
 	case i.User.Now().Sub(h.Made) > MaxAge:
-		return Finding{"logs", Old, "it is of " + made + ". A running pilot saves them again, or its status says why not"}
+		return Finding{"logs", Old, "it is of " + made + ". A running node saves them again, or its status says why not"}
 	}
 	return Finding{"logs", Good, fmt.Sprintf("%d logs of %s were read to their ends", len(h.Final), made)}
 }
 
 func (i *Inspector) readLogs(ctx context.Context, dir string, listed *Saved) (*heads, error) {
-	o := Options{File: pilot.ConfigFile(cmp.Or(i.unpacked, i.Dir)), Backup: dir, Listed: listed, User: i.User, Progress: func(_, _ uint64) {}}
-	cfg, err := config.LoadFile(o.File)
-	if err != nil {
+	if _, err := os.Lstat(filepath.Join(dir, headsFile)); err != nil {
 		return nil, err
 	}
-	if _, err := os.Lstat(filepath.Join(dir, headsFile)); err != nil {
+	o := Options{File: i.Config.File(), Backup: dir, Listed: listed, User: i.User, Progress: func(_, _ uint64) {}}
+	if i.Newest == nil || i.Newest.IsGrown() {
+		return rehearseNode(ctx, o, i.Config)
+	}
+
+	if i.unpacked != "" {
+		o.File = pilot.ConfigFile(i.unpacked)
+	}
+	cfg, err := config.LoadFile(o.File)
+	if err != nil {
 		return nil, err
 	}
 	if i.unpacked == "" { // Damage in the pilot's own folder says nothing about the logs.
@@ -120,7 +126,7 @@ func (i *Inspector) readLogs(ctx context.Context, dir string, listed *Saved) (*h
 // RootKeysIn ends the check of keys and settings that were unpacked into a folder, and are good so
 // far for the reason given. The root keys must be among them, wherever else they are kept.
 func (i *Inspector) RootKeysIn(unpacked, reason string) Finding {
-	if i.Newest.IsGrown() { // Its root keys are with their holders.
+	if i.Newest == nil || i.Newest.IsGrown() { // An alliance's root keys are with their holders.
 		return Finding{"keys", Good, reason}
 	}
 	holders, err := openRootKeys(unpacked, i.Newest, i.Passphrase)
@@ -137,7 +143,7 @@ func (i *Inspector) RootKeysIn(unpacked, reason string) Finding {
 // HasLockedRootKeys reports whether RootKeysIn has met root keys that it could not open, and so may be another pilot's.
 func (i *Inspector) HasLockedRootKeys() bool { return i.unpacked != "" && i.holders == nil }
 
-// Uncompared returns the finding for keys that can't be compared, because the pilot's own are damaged.
+// Uncompared returns the finding for keys that can't be compared, because the node's own are damaged.
 func Uncompared(damage error) Finding {
-	return Finding{"keys", Unchecked, "the pilot's own folder is damaged. Keep your copy, and mend the folder before you make another: " + damage.Error()}
+	return Finding{"keys", Unchecked, "the node's own folder is damaged. Keep your copy, and mend the folder before you make another: " + damage.Error()}
 }

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -25,82 +27,157 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
 )
 
-// restoreLone is admin.Restore, after which the log goes on under a new origin.
-func restoreLone(ctx context.Context, o Options, cfg *config.Config) (*Restored, error) {
-	m, out := cfg.Members[0], &Restored{Logs: 1}
+// loneRestore is a lone log on its way to a new origin.
+type loneRestore struct {
+	Options
+	member config.Member
+	place  int    // among the members of the configuration
+	data   string // where it is staged
+	trust  *receipt.Trust
+	next   *successor
+	out    Restored
+}
+
+// restoreLone goes on from the folder that the command backup wrote up to 0.9.0: it is admin.Restore, after which the
+// log gets a new origin.
+func restoreLone(ctx context.Context, o Options, cfg *config.Config) (_ *Restored, err error) {
+	m := cfg.Members[0]
 	if err := o.checkLost(m.Data); err != nil {
 		return nil, err
 	}
-	trust, err := mergedTrust(m, o.Backup)
-	if err != nil {
+	r := &loneRestore{Options: o, member: m, data: m.Data + staged}
+	if r.trust, err = mergedTrust(m, o.Backup); err != nil {
 		return nil, err
 	}
-	later, err := o.readReceipts(func(r *receipt.Receipt) *receipt.Verdict { return orNil(receipt.Verify(r, trust.WithoutPolicy())) })
-	if err != nil {
-		return nil, err
-	}
+
 	aside := m
-	aside.Data += staged
-	aside.Tray = ""              // It is restored once all is checked.
-	_ = os.RemoveAll(aside.Data) // If it stays, admin.Restore says so.
-	defer func() { _ = os.RemoveAll(aside.Data) }()
+	aside.Data = r.data
+	aside.Tray = ""          // It is restored once all is checked.
+	_ = os.RemoveAll(r.data) // If it stays, admin.Restore says so.
+	defer func() { _ = os.RemoveAll(r.data) }()
 	found, err := admin.Restore(ctx, aside, o.Backup, admin.RestoreOptions{TakeUnsigned: true, Beside: m.Data}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return nil, fmt.Errorf("the backup in %s can't be used: %w", o.Backup, err)
 	}
-	for _, trouble := range found.Troubles {
-		o.User.Warn(profile.Warning{Code: "unread", Text: trouble.Error()})
-	}
-	var next uint32
-	err = ledger.WithOffline(aside.Data, func(data ledger.Offline) error {
-		if out.Loss, err = o.loneLoss(ctx, data, trust); err != nil {
+	_ = o.warnUnread(found.Troubles, nil) // It passes on only the error.
+
+	err = ledger.WithOffline(r.data, func(data ledger.Offline) (err error) {
+		if r.out.Loss, err = o.loneLoss(ctx, data, r.trust); err != nil {
 			return err
 		}
-		out.Erased, next, err = o.carryErasures(ctx, data, m.City, later, func(s *declaration.Signed, _ uint64) bool { return s.Statement.Log == trust.Origin })
-		if err != nil {
-			return err
-		}
-		out.Entries, _ = data.Head()
-		out.MayLackErasures, err = data.HasRecords()
-		return err
+		return r.succeed(ctx, data)
 	})
 	if err != nil {
 		return nil, err
 	}
-	for i := range trust.Publishers {
-		p := &trust.Publishers[i]
-		if p.FromSize = min(p.FromSize, found.Size); p.ToSize != nil && *p.ToSize > found.Size {
-			p.ToSize, out.Retired = &out.Entries, out.Retired+1
-		}
-	}
-	origin, err := (&config.Member{URL: cmp.Or(o.URL, m.URL), LogName: out.Loss.Part(hosting.Unique())}).Origin()
-	if err != nil {
-		return nil, err
-	}
-	s, err := newSuccessor(origin, nodeRoles()...)
-	if err != nil {
-		return nil, err
-	}
-	s.trust, s.first = trust, firstNumber(max(next, m.FirstNumber), len(trust.Losses("")))
-	trust.Earlier = append(trust.Earlier, receipt.Earlier{Origin: trust.Origin, Size: out.Entries})
-	if err := o.whileMarked(restoring,
-		func() error { return putInPlace(aside.Data, m.Data) },
-		func() error { return o.restoreTray(m) },
-		func() error { return s.install(o.File, 0, m) },
-		func() error { return o.readdress(cfg) }); err != nil {
+
+	restoreTray := func() error { return o.warnUnread(admin.RestoreTray(m, o.Backup)) }
+	if err := o.whileMarked(restoring, restoreTray, r.install, func() error { return o.readdress(cfg) }); err != nil {
 		return nil, err
 	}
 	_ = os.Remove(ledger.ErasedPath(m.State)) // It points to lost notices. The node lists its data's erasures anew.
-	out.Erased = max(out.Erased, found.Erased)
-	out.Fingerprint, err = trust.Fingerprint()
-	return out, err
+	r.out.Erased = max(r.out.Erased, found.Erased)
+	return &r.out, nil
 }
 
-func (o Options) restoreTray(m config.Member) error {
-	if err := o.warnUnread(admin.RestoreTray(m, o.Backup)); err != nil {
+// succeed gives the staged data what is known of the time after the backup, and makes the log's next origin and keys.
+// out.Loss must be set.
+func (r *loneRestore) succeed(ctx context.Context, data ledger.Offline) error {
+	trust, out := r.trust, &r.out
+	saved, _ := data.Head()
+	next, err := r.eraseAgain(ctx, data)
+	if err != nil {
 		return err
 	}
-	return o.warnUnread(admin.RefillTray(m, o.Receipts))
+	out.Logs = 1
+	out.Entries, _ = data.Head()
+	if out.MayLackErasures, err = data.HasRecords(); err != nil {
+		return err
+	}
+
+	for i := range trust.Publishers {
+		p := &trust.Publishers[i]
+		p.FromSize = min(p.FromSize, saved)
+		if p.ToSize != nil && *p.ToSize > saved {
+			p.ToSize = new(out.Entries)
+			out.Retired++
+		}
+	}
+	for i := range trust.Earlier { // The last restore may have appended notices that were never saved.
+		trust.Earlier[i].Size = min(trust.Earlier[i].Size, saved)
+	}
+
+	origin, err := (&config.Member{URL: cmp.Or(r.URL, r.member.URL), LogName: out.Loss.Part(hosting.Unique())}).Origin()
+	if err != nil {
+		return err
+	}
+	if r.next, err = newSuccessor(origin, nodeRoles()...); err != nil {
+		return err
+	}
+	r.next.trust = trust
+	r.next.first = firstNumber(max(next, r.member.FirstNumber), len(trust.Losses("")))
+	trust.Earlier = append(trust.Earlier, receipt.Earlier{Origin: trust.Origin, Size: out.Entries})
+	return nil
+}
+
+// eraseAgain applies the erasures that Receipts know of, and returns the highest next number of any kind. A path may also
+// be the folder of the former node, whose state lists what it has erased.
+func (r *loneRestore) eraseAgain(ctx context.Context, data ledger.Offline) (next uint32, _ error) {
+	officers := r.Options
+	officers.Receipts = nil
+	listed := ledger.Erased{}
+	for _, path := range r.Receipts {
+		state := filepath.Join(path, "state")
+		if _, err := os.Stat(filepath.Join(state, "lastsigned")); err != nil {
+			officers.Receipts = append(officers.Receipts, path)
+			continue
+		}
+		erased, err := ledger.ReadErased(state)
+		if err != nil {
+			r.User.Warn(profile.Warning{Code: "unread", Text: err.Error()})
+		}
+		maps.Copy(listed, erased)
+	}
+
+	verify := func(got *receipt.Receipt) *receipt.Verdict {
+		return orNil(receipt.Verify(got, r.trust.WithoutPolicy()))
+	}
+	later, err := officers.readReceipts(verify)
+	if err != nil {
+		return 0, err
+	}
+	isOwn := func(s *declaration.Signed, _ uint64) bool { return s.Statement.Log == r.trust.Origin }
+	r.out.Erased, next, err = r.carryErasures(ctx, data, r.member.City, later, isOwn)
+	if err != nil {
+		return 0, err
+	}
+
+	unnoticed := ledger.Erased{}
+	for body := range listed {
+		if _, err := data.File(ctx, body); err == nil {
+			unnoticed[body] = math.MaxUint64
+		}
+	}
+	if len(unnoticed) == 0 {
+		return next, nil
+	}
+	r.out.Erased += len(unnoticed)
+	return data.Settle(ctx, unnoticed)
+}
+
+// install puts the data, the keys and the settings in place.
+func (r *loneRestore) install() (err error) {
+	if err := putInPlace(r.data, r.member.Data); err != nil {
+		return err
+	}
+	if err := r.warnUnread(admin.RefillTray(r.member, r.Receipts)); err != nil {
+		return err
+	}
+	if err := r.next.install(r.File, r.place, r.member); err != nil {
+		return err
+	}
+	r.out.Fingerprint, err = r.trust.Fingerprint()
+	return err
 }
 
 // warnUnread passes on an error, and warns of the troubles.

@@ -107,7 +107,7 @@ func restorePilot(ctx context.Context, o Options, cfg *config.Config) (_ *Restor
 	}
 	_ = os.Remove(r.handOutNote()) // It counts for nothing without the mark.
 	r.out.MayLackErasures = r.kept != nil || slices.ContainsFunc(r.logs, func(l *restoredLog) bool { return l.hasRecords })
-	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.heads.Final), r.roster.Root().ID.String()
+	r.out.IsPilot, r.out.Logs, r.out.Fingerprint = true, len(r.roster.Members())+1, r.roster.Root().ID.String()
 	return &r.out, nil
 }
 
@@ -154,12 +154,8 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 	if r.heads, err = r.copyBackup(ctx, first); err != nil {
 		return office.Refusal.Of(err, cmp.Or(r.OtherLogs, "nothing was changed; name the folder with the saved logs, or another copy of it"))
 	}
-	if r.Listed != nil {
-		if got := r.heads.entries(); got < r.Listed.Entries {
-			return office.Refusal.Of(fmt.Errorf("the logs in %s have %d entries, and the signed list counts %d, so they are an older copy", r.Backup, got, r.Listed.Entries),
-				cmp.Or(r.OtherLogs, otherCopy))
-		}
-		r.heads.Made = r.Listed.Made
+	if err := r.compareWithList(r.heads); err != nil {
+		return err
 	}
 	if r.store, err = mirrorstore.Open(filepath.Join(r.scratch, logsDir), mirrorstore.Options{}); err != nil {
 		return r.damaged("", err)
@@ -174,8 +170,30 @@ func (r *pilotRestore) readBackup(ctx context.Context) error {
 	if err != nil {
 		return r.damaged("", err)
 	}
+
+	r.dropUnvouchedHeads()
 	r.out.Loss, err = r.lossSince(r.heads.Made)
 	return err
+}
+
+// dropUnvouchedHeads lets a log end at its final head, unless the pilot goes on serving it, and the registry knows the
+// keys of its newest one.
+func (r *pilotRestore) dropUnvouchedHeads() {
+	maps.DeleteFunc(r.heads.Signed, func(id, note string) bool {
+		member := r.roster.Member(id)
+		if id == "" {
+			return false // Each of its entries was verified.
+		}
+		if member == nil || !r.serves(member) || r.roster.ByOrigin(headIn([]byte(note)).Origin) != member {
+			return true
+		}
+
+		keys, err := r.roster.LogKeys([]byte(note))
+		if err == nil {
+			_, err = checkpoint.Verify([]byte(note), keys, nil)
+		}
+		return err != nil
+	})
 }
 
 func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads, error) {
@@ -190,21 +208,14 @@ func (r *pilotRestore) copyBackup(ctx context.Context, first *root.Root) (*heads
 		if _, err := Backup(ctx, Source{First: first, Place: r.Backup, IsCopy: true, Nodes: r.User.Nodes, Now: r.User.Now, Progress: r.Progress}, r.scratch); err != nil {
 			return nil, fmt.Errorf("reading %s: %w", r.Backup, err)
 		}
-		return readHeads(r.scratch, first)
+		return readPilotHeads(r.scratch, first)
 	}
-	lock, err := lockBackup(r.Backup, false)
+
+	h, err := copyBackup(r.Backup, r.scratch)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = lock.Close() }() // only locked
-	h, err := readHeads(r.Backup, first)
-	if err == nil {
-		err = copyStore(r.Backup, filepath.Join(r.scratch, logsDir))
-	}
-	if errors.Is(err, fs.ErrNotExist) {
-		err = fmt.Errorf("%s is no whole backup of a pilot: it needs both %s and %s", r.Backup, headsFile, logsDir)
-	}
-	return h, err
+	return h, h.checkPilot(r.Backup, first.ID.String())
 }
 
 // firstVersionIn reads version 1 of root.json from an archive or a follower. A backup has none.
@@ -216,11 +227,24 @@ func (r *pilotRestore) firstVersionIn(ctx context.Context, place string) (*root.
 	return client.GetRoot(ctx, from, 1)
 }
 
-func (r *pilotRestore) damaged(id string, err error) error {
+func (o Options) damaged(id string, err error) error {
 	if MachineFault(err) != nil || errors.Is(err, context.Canceled) {
 		return err
 	}
-	return office.Refusal.Of(fmt.Errorf("the backup in %s is damaged or cut short: the log of %s: %w", r.Backup, logName(id), err), cmp.Or(r.OtherLogs, otherCopy))
+	return office.Refusal.Of(fmt.Errorf("the backup in %s is damaged or cut short: the log of %s: %w", o.Backup, logName(id), err), cmp.Or(o.OtherLogs, otherCopy))
+}
+
+// compareWithList refuses logs that are older than the signed list, and gives them its time.
+func (o Options) compareWithList(h *heads) error {
+	if o.Listed == nil {
+		return nil
+	}
+	if got := h.entries(); got < o.Listed.Entries {
+		return office.Refusal.Of(fmt.Errorf("the logs in %s have %d entries, and the signed list counts %d, so they are an older copy", o.Backup, got, o.Listed.Entries),
+			cmp.Or(o.OtherLogs, otherCopy))
+	}
+	h.Made = o.Listed.Made
+	return nil
 }
 
 // learn reads what is known of the time after the backup. Readers who have a version of root.json that
@@ -306,11 +330,11 @@ func (r *pilotRestore) readSettings(l *restoredLog) error {
 	return r.stage(l, own.Members[0])
 }
 
-// verified returns a log of the backup whose head is final, without the texts that it has erased.
+// verified returns a log of the backup whose head the pilot has signed, without the texts that it has erased.
 func (r *pilotRestore) verified(ctx context.Context, id string) (*mirrorstore.Log, error) {
 	note, isListed := r.heads.Final[id]
 	keys, err := r.roster.LogKeys([]byte(note))
-	if !isListed || note != "" && (err != nil || r.roster.ByOrigin(r.heads.head(id).Origin) != r.roster.Member(id) ||
+	if !isListed || note != "" && (err != nil || r.roster.ByOrigin(headIn([]byte(note)).Origin) != r.roster.Member(id) ||
 		!slices.ContainsFunc(r.roster.Roots(), func(v *root.Root) bool { _, err := v.Final([]byte(note), keys); return err == nil })) {
 		return nil, errors.New("it has no head that the pilot has signed")
 	}

@@ -33,6 +33,40 @@ func rehearse(ctx context.Context, o Options, cfg *config.Config) (_ *heads, err
 	return r.heads, err
 }
 
+// rehearseNode reads all logs of a node that is no pilot, and stages each lone one as its restore would.
+func rehearseNode(ctx context.Context, o Options, cfg *config.Config) (_ *heads, err error) {
+	scratch, err := MakeScratch()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+
+	h, err := copyBackup(o.Backup, scratch)
+	if err != nil {
+		return nil, err
+	}
+	if err := o.compareWithList(h); err != nil {
+		return nil, err
+	}
+	if err := h.readLogs(ctx, scratch); err != nil {
+		return nil, err
+	}
+	if err := os.RemoveAll(filepath.Join(scratch, logsDir)); err != nil { // Staging needs the room.
+		return nil, err
+	}
+
+	for _, m := range cfg.Members {
+		if _, isSaved := h.Final[m.City]; m.Root != "" || !isSaved {
+			continue
+		}
+		r := &loneRestore{Options: o, member: m, data: filepath.Join(scratch, m.City+staged)}
+		if err := r.stage(ctx, scratch); err != nil {
+			return nil, err
+		}
+	}
+	return h, nil
+}
+
 // RootKeyName returns the name of the file of a pilot's nth root key, counted from 1.
 func RootKeyName(n int) string { return fmt.Sprintf("root-%d.key", n) }
 

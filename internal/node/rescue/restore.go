@@ -32,11 +32,13 @@ type Options struct {
 	File string
 	// URL is a new address, or empty.
 	URL string
-	// Backup is a folder that Backup or admin.Backup has written, a pilot's archive, or the address of its follower.
+	// Backup is a folder of saved logs, one that the command backup wrote up to 0.9.0, a pilot's archive, or the address of its follower.
 	Backup string
 	// Listed is what a signed list says of that folder, or nil. A backup with fewer entries is refused, and
 	// the loss begins at the list's time.
 	Listed *Saved
+	// IsRepeated says that an interrupted restore may have written into the folders of the data and the state.
+	IsRepeated bool
 	// Receipts names files and folders with receipts from after the backup.
 	Receipts []string
 	// RootKeys opens those of a pilot.
@@ -93,7 +95,7 @@ func Restore(ctx context.Context, o Options) (_ *Restored, err error) {
 // checkLost refuses to replace folders that hold anything, unless an interrupted restore has made them.
 func (o Options) checkLost(dirs ...string) error {
 	for _, dir := range dirs {
-		if files, _ := userfile.ReadOwnDir(dir); len(files) > 0 && config.Unfinished(o.File) != restoring {
+		if files, _ := userfile.ReadOwnDir(dir); len(files) > 0 && !o.IsRepeated && config.Unfinished(o.File) != restoring {
 			return office.Refusal.Of(fmt.Errorf("%s is not empty, and may be newer than the backup", dir),
 				"nothing was changed. If the restore has finished, start the node. Otherwise restore in a new folder that holds only the keys and settings")
 		}
@@ -221,7 +223,11 @@ func (s *successor) install(file string, place int, m config.Member) error {
 		return err
 	}
 	at := fmt.Sprintf("members.%d.", place)
-	settings := map[string]any{at + "origin": s.origin, at + "log_name": nil, at + "keys.next_log_ed25519": nil, at + "keys.next_log_mldsa44": nil}
+	settings := map[string]any{at + "keys.next_log_ed25519": nil, at + "keys.next_log_mldsa44": nil}
+	if origin, _ := m.Origin(); origin != s.origin { // LoadFile has checked it.
+		settings[at+"origin"] = s.origin
+		settings[at+"log_name"] = nil
+	}
 	if s.trust != nil {
 		s.trust.Origin, s.trust.Log, settings[at+"first_number"] = s.origin, s.verifiers(), s.first
 		if err := folder.WriteTrust(m.Trust, s.trust); err != nil {

@@ -20,6 +20,9 @@ const Home = "/var/lib/cityproof"
 
 const unit = "cityproof-node"
 
+// usualBackups is the folder in the ReadWritePaths of the unit.
+const usualBackups = "/var/backups/cityproof"
+
 // Service is the packaged service on this machine.
 type Service struct {
 	owner.Service
@@ -114,6 +117,13 @@ func systemctl(ctx context.Context, args ...string) error {
 func (s *Service) HasRights(cfg *config.Config) bool {
 	b, _ := os.ReadFile(s.DropIn) // There may be none.
 	return string(b) == dropIn(cfg)
+}
+
+// NeedsOnlyItsUnit reports whether a node does without a drop-in, because the unit may write to its backup's folder anyway.
+func (*Service) NeedsOnlyItsUnit(cfg *config.Config) bool {
+	withoutBackup := *cfg
+	withoutBackup.Backup = config.Backup{}
+	return dropIn(&withoutBackup) == "" && backup.IsWithin(cfg.Backup.Folder, usualBackups)
 }
 
 // IsRunning reports whether systemd runs the service now.

@@ -1,6 +1,7 @@
 package telemetry
 
 import (
+	"math"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -130,10 +131,16 @@ func (m *Metrics) WatchClosedCities(names func() []string) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(len(names())) }))
 }
 
-// WatchBackup adds another. good returns the zero time before the first backup.
-func (m *Metrics) WatchBackup(good func() time.Time) {
-	opts := prometheus.GaugeOpts{Name: "cityproof_backup_timestamp_seconds", Help: "Only in a pilot: when a backup of its logs last succeeded; 0: never."}
-	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 { return float64(max(good().Unix(), 0)) }))
+// WatchBackup adds the time of the node's backup. good returns the zero time before the first one. Without a value, no
+// alert finds the backup old that the operator has declined.
+func (m *Metrics) WatchBackup(good func() time.Time, isDeclined func() bool) {
+	opts := prometheus.GaugeOpts{Name: "cityproof_backup_timestamp_seconds", Help: "When a backup of the node's logs last succeeded; 0: never; NaN: its operator wants none."}
+	m.registry.MustRegister(prometheus.NewGaugeFunc(opts, func() float64 {
+		if isDeclined() {
+			return math.NaN()
+		}
+		return float64(max(good().Unix(), 0))
+	}))
 }
 
 // WatchStandby adds a gauge that only a standby has.

@@ -28,7 +28,7 @@ type form struct {
 	isWhole func(name string, content []byte) bool
 }
 
-// forms are those below a served city's folder, and those below a pilot's.
+// forms are those below a served city's folder, and those below a pilot's. Any other node's folder is like a pilot's node/.
 var forms = []form{
 	{"people.json", isJSON},
 	{"homes/*/invitation.json", isJSON},
@@ -45,8 +45,8 @@ var forms = []form{
 	{"node/keys/*.key", isKey},
 	{"node/keys/invitations", isInvitations},
 	{"node/registry/keys/*.key", isKey},
-	{"node/data-tray/" + stopfile.TrayPrefix + "*", isStopList},
-	{"node/data-tray/" + cardfile.TrayPrefix + "*/*", isCard},
+	{"node/data-tray*/" + stopfile.TrayPrefix + "*", isStopList},
+	{"node/data-tray*/" + cardfile.TrayPrefix + "*/*", isCard},
 	{"cities/*/data-tray/" + stopfile.TrayPrefix + "*", isStopList},
 	{"cities/*/data-tray/" + cardfile.TrayPrefix + "*/*", isCard},
 	{"cities/*/root.json", isJSON},
@@ -59,15 +59,17 @@ var forms = []form{
 
 func formOf(name string) *form {
 	for i, f := range forms {
-		if matches, _ := path.Match(f.pattern, name); matches { // The patterns are well formed.
+		matches, _ := path.Match(f.pattern, name) // The patterns are well formed.
+		matchesInNode, _ := path.Match(f.pattern, "node/"+name)
+		if matches || matchesInNode {
 			return &forms[i]
 		}
 	}
 	return nil
 }
 
-// Judges reports whether Check looks at a file. Its name is the path, with slashes, below a pilot's
-// folder or below that of a served city.
+// Judges reports whether Check looks at a file. Its name is the path, with slashes, below the folder
+// of a pilot, of another node, or of a served city.
 func Judges(name string) bool { return formOf(name) != nil }
 
 // Check returns ErrDamaged if the content does not have the form that its name asks for. The error

@@ -34,6 +34,9 @@ type Options struct {
 	Begin func() *checkpoint.Checkpoint
 	// Copies returns the log's mirrors and the keys that verify it. It may fail while the city's keys are unknown.
 	Copies func() (mirror.Log, error)
+	// FromBackup calls use with the log in the node's backup, if that ends at head. Otherwise it returns an error, and the
+	// mirrors are asked. Default: there is no backup.
+	FromBackup func(ctx context.Context, head checkpoint.Checkpoint, use func(*mirrorstore.Log) error) error
 	// KeepKeys lets a log that has lost entries and state go on with the keys that signed them. Default: false.
 	KeepKeys bool
 	// Scratch is a directory for the copy from which the log is refilled. It is removed when the log is back.
@@ -122,7 +125,7 @@ func (r *run) holds(ctx context.Context, head checkpoint.Checkpoint) bool {
 	return (head.Size == 0 || err == nil && root == head.Root) && r.asked.Agree(ctx, r.Ledger, r.answers) == nil
 }
 
-// refill downloads the log, verifies it against head, and restores the ledger from it. What was
+// refill takes the log from the backup or downloads it, verifies it against head, and restores the ledger from it. What was
 // fetched before an error or a crash is not fetched again.
 func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error) {
 	var copies mirror.Log
@@ -131,6 +134,23 @@ func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error
 			return err
 		}
 	}
+
+	fill := func(log *mirrorstore.Log) error {
+		if r.asked != nil {
+			if err := r.asked.Agree(ctx, log, r.answers); err != nil {
+				return err
+			}
+		}
+		return r.Ledger.Refill(ctx, log, head, copies.Member)
+	}
+	if r.FromBackup != nil && head.Size > 0 {
+		lacking := r.FromBackup(ctx, head, fill)
+		if lacking == nil {
+			return os.RemoveAll(r.Scratch)
+		}
+		r.Logger.Debug("the backup does not refill the log", slog.Any("why", lacking))
+	}
+
 	store, err := mirrorstore.Open(r.Scratch, mirrorstore.Options{Logger: r.Logger})
 	if err != nil {
 		return err
@@ -139,11 +159,8 @@ func (r *run) refill(ctx context.Context, head checkpoint.Checkpoint) (err error
 	if err == nil && head.Size > 0 {
 		err = mirror.Follow(ctx, log, head, copies)
 	}
-	if err == nil && r.asked != nil {
-		err = r.asked.Agree(ctx, log, r.answers)
-	}
 	if err == nil {
-		err = r.Ledger.Refill(ctx, log, head, copies.Member)
+		err = fill(log)
 	}
 	if err = errors.Join(err, store.Close()); err == nil {
 		err = os.RemoveAll(r.Scratch)
@@ -215,8 +232,8 @@ func (r *run) say(err error) {
 		why += fmt.Sprintf(". For %v nobody serves this log at size %d, which its keys have signed: if that is a thief's, or lost everywhere, "+
 			"the city goes on in a new log (cityproof alliance move)", r.Now().Sub(r.unserved).Round(time.Minute), r.head.Size)
 	case r.head.Size > 0:
-		why += fmt.Sprintf(". The log has signed %d entries. If the other nodes are up and still lack some of them, restore your newest backup. "+
-			"If that lacks them too, the log needs new keys (cityproof-node help runbook#when-something-is-lost)", r.head.Size)
+		why += fmt.Sprintf(". The log has signed %d entries. If the other nodes are up and still lack some of them, and so does the node's backup, "+
+			"the log needs new keys (cityproof-node help runbook#when-something-is-lost)", r.head.Size)
 	}
 	r.Ledger.SayRecovering(why)
 	// Right after a start the witnesses have had no time to answer.

@@ -86,13 +86,15 @@ type unlisted struct {
 	Early         bool // the city is not late
 }
 
-// unlisted judges by the day in the address, which is only the reader's word.
-func (v *visit) unlisted(city string) *unlisted {
+// unlisted judges by the day in the address, which is only the reader's word. isHeld says that the tray has the text.
+func (v *visit) unlisted(city string, isHeld bool) *unlisted {
 	day, err := time.Parse(time.DateOnly, v.Param("received"))
 	t := ticket.Ticket{Day: day}
 	dates := []any{"date", v.Date(t.ReceivedOn()), "listed", v.Date(t.ListBy())}
 	loss := v.lostBefore(city, day)
 	switch {
+	case loss != nil && isHeld:
+		return &unlisted{v.Say("complaint.early"), v.Say("complaint.early.text", dates...), true}
 	case loss != nil:
 		return &unlisted{v.Say("complaint.unlisted"), v.Say("complaint.lost", "date", v.Time(loss.To)), true}
 	case v.Members[city].Left && (err != nil || v.Members[city].HeadAt.UTC().Format(time.DateOnly) <= t.ListBy()):
@@ -148,8 +150,10 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 	p := &complaintsPage{Record: describe.RecordLink(v.Reader, r)}
 	l.Columns = []string{"ticket", "received_on", "due_on", "answered_on", "answer", "late"}
 	for _, c := range all {
+		isHeld := (c.Lost || c.ReceivedOn == "") && v.holdsComplaint(r.Key(), c.Hash)
+		c.Lost = c.Lost && !isHeld // The backup has brought it back.
 		if c.ReceivedOn == "" {
-			if p.Unlisted = v.unlisted(r.City); c.AnsweredOn == "" {
+			if p.Unlisted = v.unlisted(r.City, isHeld); c.AnsweredOn == "" {
 				continue
 			}
 		}
@@ -164,6 +168,11 @@ func (v *visit) complaints(ctx context.Context) (*page, error) {
 		Template: "complaints", Title: v.Say("complaint.title", "name", p.Record.Text), Lede: sayCounts(v.Language, n),
 		Crumbs: append(recordCrumbs(v.Reader, r), p.Record), List: l, Data: p,
 	}, nil
+}
+
+func (v *visit) holdsComplaint(record, hash string) bool {
+	holds := v.site.opts.HoldsComplaint
+	return holds != nil && holds(record, hash)
 }
 
 // namedTicket returns the ticket in the address as a list of one.

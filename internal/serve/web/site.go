@@ -57,6 +57,8 @@ type Options struct {
 	// Complain takes a complaint about one of City's records, or returns an error of package ticket. If it is nil, the pages
 	// have no form.
 	Complain func(*http.Request, ticket.Submission) (*ticket.Complaint, error)
+	// HoldsComplaint reports whether a tray of this node has the text of a ticket about a record. It may be nil.
+	HoldsComplaint func(record, ticket string) bool
 	// Roster returns the alliance's members with their keys. It is nil for a lone city.
 	Roster func() *roster.Roster
 	// Fork returns a verified proof that the log with an origin signed two histories, or nil. The function may be nil.

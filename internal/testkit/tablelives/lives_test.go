@@ -4,7 +4,6 @@ import (
 	"crypto/ed25519"
 	"flag"
 	"fmt"
-	"log/slog"
 	"maps"
 	"math/rand/v2"
 	"os"
@@ -217,8 +216,7 @@ func (l *life) changeFolder() {
 func (l *life) backUp() {
 	l.tell("the node is backed up")
 	l.backup = filepath.Join(l.t.TempDir(), "backup")
-	_, err := admin.Backup(l.t.Context(), nil, l.member, l.backup, nil, slog.New(slog.DiscardHandler))
-	l.must(err)
+	towntest.SaveTrayAsEarlierRelease(l.t, l.member, l.backup)
 
 	for _, t := range l.tables {
 		t.inBackup = t.decisions

@@ -10,7 +10,7 @@
 # Tests of "Storage has halted": TestT44NothingStaysHalfAliveAfterAFullDisk,
 #   TestOnlyAWriteWithoutRoomIsAFullDisk.
 # Tests of "A witness's gRPC port does not answer": TestClosedPortIsToldFromAnOpenOne.
-# Tests of "The store is lost": TestLastWriterOutlivesItsStore, TestBackupOfAStandbyRestoresTheLog,
+# Tests of "The store is lost": TestLastWriterOutlivesItsStore, TestWhicheverMachineWritesKeepsTheOneBackup,
 #   TestFormerWriterKeepsNoIndexAndCannotBeAdoptedAlone,
 #   TestSecretariatTakesOverAndOutlivesItsStore.
 # Tests of "The store and its last writer are lost":
@@ -103,7 +103,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: No backup of the pilot's logs has succeeded for an hour.
+          summary: No backup of the node's logs has succeeded for an hour.
       - alert: CityproofCityClosed
         expr: cityproof_cities_closed > 0
         for: 5m
@@ -122,8 +122,8 @@ groups:
           severity: warning
         annotations:
           summary: This node's witness and mirror sign nothing. See the node's log and cityproof alliance status.
-      # Tests: TestRottenFilesComeBackFromTheOthers, TestBackupAndRestore,
-      #   TestBackupTakesOverNoDamage, TestI1StoreLosesNothingWhenAnythingIsKilled.
+      # Tests: TestRottenFilesComeBackFromTheOthers, TestLostDataOfALoneNodeComeBackFromItsBackup,
+      #   TestI1StoreLosesNothingWhenAnythingIsKilled.
       - alert: CityproofDamage
         expr: cityproof_scrub_damages > 0
         for: 10m

@@ -16,10 +16,10 @@ members:
     # Last part of the log's name; empty: log. Only the node of a registry that goes
     # on in a new log, after its keys signed two histories, needs another: log-2.
     log_name: ""
-    # The log's whole name, if it no longer follows from the url. restore --after-loss and
+    # The log's whole name, if it no longer follows from the url. restore and
     # move-pilot write it; don't change it.
     origin: ""
-    # The least number of a new record. restore --after-loss writes it; don't change it.
+    # The least number of a new record. restore writes it; don't change it.
     first_number: 0
     # The officers who get mails about complaints and due dates, through alerts.mail.
     remind:
@@ -250,11 +250,11 @@ desks: ""
 # sets it. Empty: whoever gave the address in desks runs cityproof desks there.
 desks_folder: ""
 
-# Where a pilot backs itself up: see docs/backups.md. cityproof-node pilot --backup and
-# cityproof-node set-backup write both lines. A running pilot follows a change within seconds.
+# Where the node backs itself up: see docs/backups.md. cityproof-node set-backup writes both
+# lines. A running node follows a change within seconds.
 backup:
-  # A folder of its own on another disk. Empty: the pilot makes no backup itself, which
-  # at a public address is a fault unless you make one by hand. none: that is your choice.
+  # A folder of its own on another disk. A node that can't read it at its start signs nothing.
+  # Empty: the node has no backup, which at a public address is a fault. none: that is your choice.
   folder: ""
   # The public half of the age key on the printed sheet. With any other key here, that
   # sheet no longer opens the backup.

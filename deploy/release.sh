@@ -76,7 +76,7 @@ deb() {
   install -D -m 755 -t "$root/usr/bin" "$1"/cityproof*
   install -D -m 644 -t "$root/lib/systemd/system" deploy/*.service deploy/*.timer
   # The unit of a hosted city is the same, with a user and a folder of its own.
-  sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/lib/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
+  sed -E 's,^(User|StateDirectory)=cityproof,&-%i,; s,/var/(lib|backups)/cityproof,&-%i,; s,^Description=.*,& of %i,' deploy/cityproof-node.service >"$root/lib/systemd/system/cityproof-node@.service"
   bash deploy/manual.sh "$doc"
   cp -R "$work/share" "$root/usr"
   mv "$root"/usr/share/zsh/{site-functions,vendor-completions} # Debian's zsh looks there.

@@ -85,7 +85,7 @@ func (c *country) publishRows(town, name string, n int) {
 		fmt.Fprintf(rows, "%s %d,In use,Measuring the air in street %d,Oak Ltd\n", name, i, i)
 	}
 	noError(c.t, os.WriteFile(filepath.Join(c.home, town, name+".csv"), rows.Bytes(), 0o600))
-	noError(c.t, os.WriteFile(filepath.Join(c.home, town, "public.yaml"), []byte(wholeFile), 0o600))
+	noError(c.t, os.WriteFile(filepath.Join(c.home, town, "public.yaml"), []byte(allRows), 0o600))
 	c.run(town, "import", "table", name+".csv", "--mapping", "public.yaml", "--out", name)
 	c.run(town, "publish", name, "--yes")
 }

@@ -257,7 +257,7 @@ func TestShutTrayLetsOnlyWithdrawalsAndErasuresOut(t *testing.T) {
 
 	f.url = shut.URL
 	f.sign("publish", write(t, ".", "c.yaml", []byte(meter("c", "C", "It measures.")))).exit(t, 3, "tray can't be read")
-	f.erase("dep/1", "--keep-without", "Visser").exit(t, 0)
+	f.erase("dep/1", "--keep-without", "Visser").exit(t, 3, "The erasure is in the log", "tray can't be asked")
 	f.sign("withdraw", "dep/2", "--reason", "It has ended.").exit(t, 0)
 
 	f.url = open

@@ -61,8 +61,9 @@ func officeModes() []app.Mode {
 		{On: "approve", When: noArgs, Idle: "yes reject allow-erased", Why: "without a batch's id, the tray is only listed"},
 		{On: "approve", When: app.With("reject"), Idle: "yes", Why: "--reject asks nothing"},
 		{On: "approve", When: app.With("reject"), Idle: "allow-erased", Why: "--reject publishes nothing"},
-		{On: "erase", When: app.With("forget"), Idle: "ground authority citation reason emergency with-notices again all-revisions dir final wait allow-secrets allow-erased", Why: "--forget erases and publishes nothing"},
-		{On: "erase", When: noArgs, Idle: "yes", Why: "without a record or an id, the stop list is only shown"},
+		{On: "erase", When: app.With("forget"), Idle: "ground authority citation reason emergency with-notices again all-revisions table dir final wait allow-secrets allow-erased", Why: "--forget erases and publishes nothing"},
+		{On: "erase", When: app.Without("column"), Idle: "table", Why: "it goes with --column"},
+		{On: "erase", When: func(c *app.Call) bool { return noArgs(c) && c.Has("forget") }, Idle: "yes", Why: "without a record or an id, the stop list is only shown"},
 		{On: "complaint tray, complaint erase", When: always, Idle: "grpc", Why: "the tray is reached over HTTP"},
 		{On: "import", When: noArgs, Why: "without a format and a file, the formats are only listed",
 			Idle: nodeFlags + signingFlags + "workspace out only as mapping encoding retrieved by-city by-others force dry-run reason withdraw withdraw-missing keep confirm same add-words complete"},
@@ -93,7 +94,7 @@ func allianceModes() []app.Mode {
 // sharedModes hold for every command that has these flags.
 func sharedModes() []app.Mode {
 	return []app.Mode{
-		{When: func(c *app.Call) bool { return c.Value("final") == "false" }, Idle: "wait", Why: "it goes with --final"},
+		{When: func(c *app.Call) bool { return c.Value("final") == "false" && c.Path != "erase" }, Idle: "wait", Why: "it goes with --final"},
 		{After: true, When: func(c *app.Call) bool { return c.Has("final") && !c.Used("final") }, Idle: "final wait",
 			Why: "nothing was published; cityproof receipt renew makes earlier receipts final"},
 		{After: true, When: func(c *app.Call) bool { return c.Path != "alliance sign" && !c.Used("root") }, Idle: "root", // That command reads it itself.

@@ -7,13 +7,8 @@ import (
 	"strings"
 	"time"
 
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/answers/index"
-	"github.com/cityproof/cityproof/internal/answers/local"
-	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/desk/frame"
-	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/words"
@@ -21,20 +16,19 @@ import (
 
 // erasePage is the data of templates/erase.html.
 type erasePage struct {
-	*order
-	Versions     []*version
-	Grounds      []choice
-	Marks        []words.Phrase // the duties that the ticked versions show to be met
-	MarksUnknown bool
-	Unsearched   bool       // something could not be read, so the list of versions may lack some
-	Missed       []*version // they are not ticked, but have the words or quote a version that is
-	Partial      []*version // they keep a part of the words
-	LostProofs   words.Phrase
-	WhoServes    words.Phrase
-	HasStops     bool // the order adds to the stop list
+	erasureForm
+	Versions []*version
+	Missed   []*version // they are not ticked, but have the words or quote a version that is
+	Partial  []*version // they keep a part of the words
+	HasStops bool       // the order adds to the stop list
+	// Columns leads to the orders about the record's columns, and Headers has those that have the words.
+	Columns []columnOffer
+	Headers []string
 	// Indelible has the notices of earlier erasures that have the words.
 	Indelible erasure.Warnings
 
+	// sought are the words that she has typed, or those of the order that she has just signed.
+	sought string
 	// ticksAll says that the desk ticks each of the record's own versions that has the words, because she has just typed them.
 	ticksAll bool
 	// Offered has the boxes of the quoting notices that the desk has ticked once, parted by spaces.
@@ -58,6 +52,8 @@ type version struct {
 
 	// Kept has the texts in which the next version will lack the words, if the record is to stay.
 	Kept []string
+	// TakenOff has the files, links and addresses that it will lack.
+	TakenOff []string
 	// Longer has the words that stay in it, although the sought ones are a part of them.
 	Longer string
 	// Sentences has those that stay with the words or with a part of them, such as a surname.
@@ -72,21 +68,18 @@ func (v *visit) erase() error {
 	if err != nil {
 		return err
 	}
-	result := resultOfErasure(v.desk, o.Subject)
+	p := &erasePage{erasureForm: newErasureForm(o, o.Subject)}
 	if o.isUnfinished() {
-		result.isDue = true
-		return o.finish()
+		return p.finishErasure()
 	}
-	p := &erasePage{order: o}
+
+	result := resultOfErasure(v.desk, o.Subject)
+	hasJustSigned := !o.Posted() && !o.Returned() && !p.IsPartial && (result.isDue || o.R.URL.Query().Has("signed"))
+	p.sought = p.Typed("words")
+	if hasJustSigned {
+		p.sought = result.words
+	}
 	p.propose()
-	for _, ground := range []declarationv1.ErasureGround{
-		declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA,
-		declarationv1.ErasureGround_ERASURE_GROUND_LEGAL_DUTY,
-		declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER,
-	} {
-		name := ground.String()
-		p.Grounds = append(p.Grounds, choice{Value: name, Label: words.Plain(words.Capital(v.Enum(ground))), Chosen: o.Chosen("ground", name)})
-	}
 	if o.R.PostForm.Has("also") { // The longer list must be shown before it is signed.
 		o.R.PostForm.Del("seal")
 	}
@@ -109,20 +102,29 @@ func (v *visit) erase() error {
 	if err := p.showFound(found); err != nil {
 		return err
 	}
-	if !o.Posted() && !o.Returned() && p.HasOrdered() && (result.isDue || o.R.URL.Query().Has("signed")) {
+	if hasJustSigned && p.HasOrdered() {
 		return p.showResult(found)
 	}
 	result.isDue = false
-	plan, err := erasure.Plan(found, p.typedOrder(found), p.desk.opts.Now())
+	p.Columns = offerColumnsOf(v, found)
+	return p.showOrder(found, result)
+}
+
+// showOrder shows what the form orders, and signs it.
+func (p *erasePage) showOrder(found *erasure.Found, result *erasureResult) error {
+	o := p.order
+	plan, err := erasure.Plan(found, p.typedOrder(found, p.Chosen("keep", "1")), p.desk.opts.Now())
 	if repeat, ok := errors.AsType[*erasure.RepeatError](err); ok {
-		label := map[string]string{"reason": "order.erase.reason", "authority": "order.erase.authority", "citation": "order.law"}[repeat.Field]
-		wrong := p.Say("order.erase.repeats", "words", words.Own(repeat.Words, ""))
-		return o.carryOut(p, append(p.open(found), words.Join(" · ", p.Say(label), wrong)), nil)
+		return o.carryOut(p, append(p.open(found), p.sayRepeat(repeat)), nil)
 	}
 	if unkept, ok := errors.AsType[*erasure.KeepError](err); ok {
+		why := "order.erase.keep.wrong"
+		if errors.Is(err, erasure.ErrNoContact) {
+			why = "order.erase.keep.contact"
+		}
 		var open []words.Phrase
 		for _, r := range unkept.Revisions {
-			open = append(open, words.Join(": ", p.versionOf(r).Title, p.Say("order.erase.keep.wrong")))
+			open = append(open, words.Join(": ", p.versionOf(r).Title, p.Say(why)))
 		}
 		return o.carryOut(p, append(open, p.open(found)...), nil)
 	}
@@ -177,16 +179,9 @@ const searchPatience = 5 * time.Minute
 
 // find searches the log for what the form says.
 func (p *erasePage) find() (found *erasure.Found, _ error) {
-	patience := frame.NodePatience
-	if p.Typed("words") != "" {
-		patience = searchPatience
-	}
-	ctx, cancel := context.WithTimeout(p.R.Context(), patience)
+	ctx, cancel := context.WithTimeout(p.R.Context(), searchPatience)
 	defer cancel()
-	query := erasure.Query{Subject: p.Subject, Words: p.Typed("words"), OnlyWords: p.Chosen("keep", "1"), Chooses: p.isTicked}
-	if !p.R.PostForm.Has("seal") {
-		query.Marks = p.marks
-	}
+	query := erasure.Query{Subject: p.Subject, Words: p.sought, OnlyWords: p.Chosen("keep", "1"), Chooses: p.isTicked, Marks: p.marks()}
 	err := p.read(ctx, func(node *client.Client) (err error) {
 		found, err = erasure.Find(ctx, node, query)
 		if client.IsMissing(err) {
@@ -216,31 +211,6 @@ func (p *erasePage) isTicked(r *erasure.Revision) bool {
 	return box != "" && (p.Chosen("version", box) || slices.Contains(strings.Fields(p.Typed("also")), box))
 }
 
-// marks is an erasure.Marks.
-func (p *erasePage) marks(city string, read func(context.Context, *index.View, []rulebook.Mark) error) (*rulebook.Book, error) {
-	ctx, cancel := context.WithTimeout(p.R.Context(), indexPatience)
-	defer cancel()
-	_, book, err := p.desk.opts.Access.Duties(ctx, city, p.desk.tellIndexed, func(view *index.View, _ *local.Logs, marks []rulebook.Mark) error {
-		return read(ctx, view, marks)
-	})
-	return book, err
-}
-
-// typedOrder returns the order of the form. An erased version has only a box that repeats its order.
-func (p *erasePage) typedOrder(found *erasure.Found) erasure.Order {
-	o := erasure.Order{
-		Erase: found.Chosen, Again: true, Emergency: p.IsUrgent(),
-		Authority: p.Typed("authority"), Citation: p.Typed("citation"), Reason: p.Typed("reason"), Language: p.desk.opts.Workspace.Language,
-	}
-	if ground := p.Ground(); ground != nil {
-		o.Ground = declarationv1.ErasureGround(declarationv1.ErasureGround_value[ground.Value])
-	}
-	if p.Chosen("keep", "1") {
-		o.Keep = erasure.Keepable(found.Chosen)
-	}
-	return o
-}
-
 func (p *erasePage) showFound(found *erasure.Found) error {
 	for _, r := range found.Revisions {
 		if err := p.addVersion(r); err != nil {
@@ -257,7 +227,7 @@ func (p *erasePage) showFound(found *erasure.Found) error {
 	for _, q := range found.Quotes {
 		p.versionOf(q.Revision).Quotes = q.IsTaken
 	}
-	p.Unsearched = found.Warnings.Of(erasure.QuotesUnsearched) != nil || found.Warnings.Of(erasure.RevisionsUnsearched) != nil
+	p.showUnsearched(found)
 	return nil
 }
 
@@ -293,6 +263,7 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 	for _, kept := range plan.Kept {
 		v := p.versionOf(kept.Of)
 		v.Kept = kept.Texts
+		v.TakenOff = kept.TakenOff
 		v.Longer = strings.Join(kept.Longer, ", ")
 	}
 	for _, w := range plan.Warnings.All(erasure.PartStays) {
@@ -307,17 +278,9 @@ func (p *erasePage) showPlan(found *erasure.Found, plan *erasure.Proposal) {
 		}
 		p.Missed = append(p.Missed, v)
 	}
-	for _, id := range plan.Duties {
-		p.Marks = append(p.Marks, p.ruleText(found.Book, id, false))
-	}
-	p.stops, p.HasStops = plan.Stops, plan.Stops != nil
-	p.erasedWords = plan.Words
-	p.MarksUnknown = plan.Warnings.Of(erasure.DutiesUnknown) != nil
-	p.LostProofs = plan.LostProofs(p.Language)
-	p.WhoServes = p.Say("order.served.soon")
-	if !plan.IsUrgent {
-		p.WhoServes = p.Say("order.served.until", "date", p.Date(office.KeptUntil(p.desk.opts.Now())))
-	}
+	p.HasStops = plan.Stops != nil
+	p.Headers = plan.Columns
+	p.showCosts(found, plan)
 }
 
 // HasOrdered reports whether the erasure of any version is in the log.
@@ -341,32 +304,9 @@ func (p *erasePage) Holding() int {
 }
 
 // open returns the questions that the form leaves open.
-func (p *erasePage) open(found *erasure.Found) (out []words.Phrase) {
-	for _, q := range []struct {
-		id     string
-		isOpen bool
-	}{
-		{"which", found.Chosen == nil},
-		{"ground", p.Ground() == nil},
-		{"authority", p.Typed("authority") == ""},
-		{"reason", p.Typed("reason") == ""},
-	} {
-		if q.isOpen {
-			out = append(out, p.Say("order.erase."+q.id))
-		}
+func (p *erasePage) open(found *erasure.Found) []words.Phrase {
+	if found.Chosen == nil {
+		return append([]words.Phrase{p.Say("order.erase.which")}, p.unanswered()...)
 	}
-	return out
-}
-
-// Ground returns the ground that was chosen, or nil.
-func (p *erasePage) Ground() *choice {
-	if i := slices.IndexFunc(p.Grounds, func(c choice) bool { return c.Chosen }); i >= 0 {
-		return &p.Grounds[i]
-	}
-	return nil
-}
-
-// IsUrgent reports whether a court's order is an emergency. No other ground can be one.
-func (p *erasePage) IsUrgent() bool {
-	return p.Chosen("emergency", "1") && p.Chosen("ground", declarationv1.ErasureGround_ERASURE_GROUND_COURT_ORDER.String())
+	return p.unanswered()
 }

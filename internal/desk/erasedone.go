@@ -13,6 +13,9 @@ type erasureResult struct {
 	words  string
 	// isDue says that the order has waited, and that its result has not been shown.
 	isDue bool
+	// awaits says what its end has last waited for in vain, and isPartial that only its first batches were signed.
+	awaits    error
+	isPartial bool
 }
 
 // erasedPage is the data of templates/erased.html.
@@ -49,6 +52,13 @@ func (p *erasePage) showResult(found *erasure.Found) error {
 			}
 		}
 	}
+	for _, r := range found.Revisions { // A colleague may have published the words since her search.
+		if r.IsPublic() && r.HasWholeWords {
+			p.versionOf(r).Sentences = r.Sentences
+			p.Missed = append(p.Missed, p.versionOf(r))
+		}
+	}
+
 	page := &erasedPage{erasePage: p, Words: result.words}
 	page.Files, page.IsWhole = traces.Search(p.desk.folder())
 	if len(page.Files) == 0 && page.IsWhole { // The words were kept only to find those files.

@@ -16,7 +16,6 @@ import (
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -25,19 +24,20 @@ import (
 // form each time, and its page reads from the log what has been done.
 type order struct {
 	*visit
-	verb    string // "erase" or "reveal": the name of its page, and of the command that does the same
-	Subject string
-	Name    words.Phrase
+	verb        string // "erase" or "reveal": the command that does the same
+	page, title string // its template, and the message of its heading
+	Subject     string
+	Name        words.Phrase
 	// Signing is set once the form is complete. The page then shows what will happen, and signs it.
 	Signing *frame.Signing
 
 	// These are of an erasure.
-	stops       []stoplist.Entry
-	erasedWords string
+	act    *office.ErasureAct
+	erases office.Erases
 }
 
 // pendingOrder matches the file of an order that is signed and not yet in the log.
-var pendingOrder = regexp.MustCompile(`^(erase|reveal)-([a-z]{3})-([0-9]+)\` + workspace.ExtPending + `$`)
+var pendingOrder = regexp.MustCompile(`^(erase|reveal)-([a-z]{3}|column)-([0-9a-f]+)\` + workspace.ExtPending + `$`)
 
 // newOrder returns the order about the record in the address.
 func (v *visit) newOrder(verb string) (*order, error) {
@@ -45,7 +45,7 @@ func (v *visit) newOrder(verb string) (*order, error) {
 	if err != nil {
 		return nil, frame.ErrNotFound
 	}
-	o := &order{visit: v, verb: verb, Subject: subject.String(), Name: words.Plain(subject.String())}
+	o := &order{visit: v, verb: verb, page: verb, title: "order." + verb, Subject: subject.String(), Name: words.Plain(subject.String())}
 	city := v.city(atOnce)
 	if r := city.Find(o.Subject); r != nil {
 		o.Name = city.Name(r.Body, v.Language)
@@ -68,6 +68,9 @@ func (o *order) isUnfinished() bool { return o.desk.folder().IsPending(o.fileNam
 // finish is the page of an order that was cut off, or that waits for a colleague.
 func (o *order) finish() error {
 	return o.sendSigned(o.fileName(), "/"+o.verb+"/"+o.Subject, func() (*office.Source, error) {
+		if o.act != nil {
+			return o.act.Unfinished(), nil
+		}
 		return office.Unfinished(o.desk.opts.Folder, o.verb, o.Subject), nil
 	}, nil)
 }
@@ -109,14 +112,15 @@ func (o *order) carryOut(page any, open []words.Phrase, drafts []*draft.Draft) e
 			return o.GoTo(o.Address() + "?signed=1")
 		}
 	}
-	return o.show(status, o.verb, o.Say("order."+o.verb), page)
+	return o.show(status, o.page, o.Say(o.title), page)
 }
 
 // send signs and sends the drafts, and reports whether they are signed.
 func (o *order) send(drafts []*draft.Draft) bool {
 	source := office.Composed(o.desk.opts.Folder, o.verb, o.Subject, drafts...)
-	source.Stops = o.stops
-	source.ErasedWords = o.erasedWords
+	if o.act != nil {
+		source = o.act.Source(o.erases, drafts...)
+	}
 	// The result of publish is of no use here, because the receipt may be that of an earlier order.
 	o.publish(o.fileName(), source, o.Signing, nil)
 	return o.Trouble == nil && !o.Signing.Wrong || o.isUnfinished()
@@ -136,9 +140,14 @@ func (v *visit) unfinishedOrders() (out []task) {
 	entries, _ := v.desk.folder().List(".") // The list of drafts reports a folder that can't be read.
 	for _, e := range entries {
 		if m := pendingOrder.FindStringSubmatch(e.Name()); m != nil {
+			why := v.desk.unfinished(strings.TrimSuffix(e.Name(), workspace.ExtPending))
+			act := office.ErasureAct{Dir: v.desk.opts.Folder, About: m[2] + "/" + m[3]}
+			if begun, _ := act.Begun(); m[1] == "erase" && begun != nil && begun.IsInLog { // Its page reports a damaged file.
+				why = "order.unfinished"
+			}
 			out = append(out, task{
 				Title:  v.Say("order." + m[1]),
-				About:  v.Say(v.desk.unfinished(strings.TrimSuffix(e.Name(), workspace.ExtPending))),
+				About:  v.Say(why),
 				Action: link{v.Say("desk.action.continue"), v.Link("/" + m[1] + "/" + m[2] + "/" + m[3])},
 			})
 		}

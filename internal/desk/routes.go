@@ -88,6 +88,7 @@ func routes() map[string]route {
 		"/drafts/{name}/withhold":           {everyone, (*visit).withhold},
 		"/reveal/{kind}/{number}":           {officers, (*visit).reveal},
 		"/erase/{kind}/{number}":            {officers, (*visit).erase},
+		"/erase/column/{id}":                {officers, takeColumnBack},
 		"/stoplist":                         {officers, showStopList},
 		"GET /erasures":                     {officers, showErasures},
 		"POST /drafts/{name}/imported":      {everyone, (*visit).stayImported},

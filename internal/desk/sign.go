@@ -120,6 +120,9 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing, ro
 		sent(office.Progress{Total: plan.Count()})
 		receipts, err := o.Send(ctx, plan, sent)
 		final = err == nil && d.opts.Access.AwaitWitnesses(ctx, receipts.Files, func(done, total uint64) { work.tell("desk.work.final", done, total) })
+		if err == nil && source.Erases != nil {
+			return endErasure(ctx, d, o, source.Erases.Act)
+		}
 		return err
 	})
 	d.known.at = time.Time{}
@@ -137,6 +140,8 @@ func (v *visit) publish(name string, source *office.Source, s *frame.Signing, ro
 		v.Trouble = trouble
 	} else if inList, ok := errors.AsType[*update.InListError](err); ok {
 		v.Trouble = &frame.Trouble{Text: v.Say("ticks.in_list", "line", v.lineOf(inList.Line, ""))}
+	} else if errors.Is(err, office.ErrNotFinal) || errors.Is(err, office.ErrNotSaved) {
+		v.Trouble = v.TroubleOf("order.unfinished", err)
 	} else if errors.Is(err, errUnanswered) {
 		v.Trouble = &frame.Trouble{Text: v.Say("desk.columns.open")}
 	} else if errors.Is(err, office.ErrAssumed) {

@@ -227,6 +227,10 @@ func (u *updating) show(status int) error {
 	if u.isUncompared {
 		status = http.StatusServiceUnavailable
 	}
+	if u.differences != nil {
+		table, headers := u.plan.StillPublic()
+		p.StillPublic = offerColumns(u.Link, table, headers)
+	}
 	if u.all != nil {
 		u.addSummaries()
 	}

@@ -59,6 +59,8 @@ type updatePage struct {
 	IsAdoption        bool
 	HasPlaces         bool // the totals of a list follow her ticks
 
+	StillPublic []columnOffer // the columns that the table no longer publishes
+
 	Sums     []sum
 	Telling  []news.Told // nil for a few rows, and for places, whose numbers depend on her ticks
 	Tally    []effect    // how many rows change each field, if there are many

@@ -126,6 +126,15 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 // Erasures counts the bodies that were erased since Open. It tells a backup that there is news although no head is new.
 func (l *Ledger) Erasures() uint64 { return l.erasures.Load() }
 
+// AwaitsErasure reports whether the log has a notice of erasure that it has not obeyed yet.
+func (l *Ledger) AwaitsErasure() (awaits bool, err error) {
+	err = records{l.db.Reader()}.scan(metaErase, func(it *pebble.Iterator) error {
+		awaits = it.First()
+		return nil
+	})
+	return awaits, err
+}
+
 // eraseBesideReaders is FinishErasures for callers that retry. A long reader, such as fsck, delays only the purge from the disk, and
 // must stop neither publications nor a takeover.
 func (l *Ledger) eraseBesideReaders(ctx context.Context) error {

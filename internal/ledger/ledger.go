@@ -37,6 +37,9 @@ type Options struct {
 	AwaitSecond func([]Submission) error
 	// Vet must be set with AwaitSecond. It is given the new statements of every batch, and may refuse them.
 	Vet func([]Submission) error
+	// StopList returns the digest of the city's stop list, or "" if that can't be read. The log's writer calls it.
+	// Default: every digest passes.
+	StopList func() string
 
 	// City is the member id of the log's owner.
 	City string
@@ -79,6 +82,7 @@ type Options struct {
 type Ledger struct {
 	obey             func(*declaration.Signed, uint64) (now, never bool)
 	awaitSecond, vet func([]Submission) error
+	stopList         func() string
 	city             string
 	origin           string
 	state            string
@@ -132,6 +136,7 @@ func Open(ctx context.Context, opts Options) (*Ledger, error) {
 		bodies:    opts.Bodies,
 		signer:    opts.Signer,
 		publisher: opts.Publisher, obey: opts.Obey, awaitSecond: opts.AwaitSecond, vet: opts.Vet,
+		stopList:      opts.StopList,
 		now:           opts.Now,
 		refusalReason: opts.RefusalReason,
 		onPublish:     opts.OnPublish,

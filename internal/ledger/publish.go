@@ -69,6 +69,15 @@ type admitted struct {
 //
 // Don't modify batch after calling Publish, even if it fails.
 func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, error) {
+	return l.PublishChecked(ctx, batch, "")
+}
+
+// ErrStopListChanged says that a batch was checked against another stop list than the node's.
+var ErrStopListChanged = errors.New("the stop list has changed since this batch was checked against it")
+
+// PublishChecked is Publish for a batch that its sender has checked against the stop list with some digest. It
+// refuses new statements with ErrStopListChanged if the node's list has another. A batch without a digest passes.
+func (l *Ledger) PublishChecked(ctx context.Context, batch []Submission, stopList string) (*Outcome, error) {
 	if why := l.ReadOnly(); why != "" {
 		return nil, &ReadOnlyError{why}
 	}
@@ -85,9 +94,10 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 		return nil, err
 	}
 	out := &Outcome{}
-	result, err := l.appendBatch(ctx, in, out)
-	if err != nil && l.awaitSecond != nil && !errors.Is(err, logstore.ErrUndecided) {
-		// Colleagues can read a waiting batch, and could spend its signer's quota by sending it again.
+	result, err := l.appendBatch(ctx, in, stopList, out)
+	// Colleagues can read a waiting batch, and could spend its signer's quota by sending it again.
+	mayBeWaiting := err != nil && l.awaitSecond != nil && !errors.Is(err, logstore.ErrUndecided)
+	if mayBeWaiting || errors.Is(err, ErrStopListChanged) {
 		refund()
 	}
 	if errors.Is(err, ErrWaiting) {
@@ -118,13 +128,13 @@ func (l *Ledger) Publish(ctx context.Context, batch []Submission) (*Outcome, err
 }
 
 // appendBatch writes a batch. If it names attachments, no erasure may delete them between their check and the commit.
-func (l *Ledger) appendBatch(ctx context.Context, in []admitted, out *Outcome) (logstore.Result, error) {
+func (l *Ledger) appendBatch(ctx context.Context, in []admitted, stopList string, out *Outcome) (logstore.Result, error) {
 	if slices.ContainsFunc(in, func(a admitted) bool { return len(attachments(a.body)) > 0 }) {
 		l.erasing.RLock()
 		defer l.erasing.RUnlock()
 		ctx = context.WithoutCancel(ctx) // The commit would go on after a cancelled call has released the lock.
 	}
-	return l.log.Append(ctx, l.group(in, out))
+	return l.log.Append(ctx, l.group(in, stopList, out))
 }
 
 // admit bounds, parses and checks the signatures of a batch.
@@ -281,7 +291,7 @@ func (a *admitted) record() publication.Record {
 }
 
 // group returns the functions with which the log's writer checks and writes a batch. Warnings go to out.
-func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
+func (l *Ledger) group(in []admitted, stopList string, out *Outcome) logstore.Group {
 	g := logstore.Group{Leaves: make([]logstore.Leaf, len(in))}
 	for i, a := range in {
 		g.Leaves[i] = logstore.Leaf{Entry: a.Envelope, Identity: a.identity}
@@ -289,6 +299,10 @@ func (l *Ledger) group(in []admitted, out *Outcome) logstore.Group {
 	}
 	var changes []change
 	g.Check = func(r pebble.Reader, index []uint64, fresh []bool) (err error) {
+		// An erasure changes the list before it signs. So a batch is refused here, or stands before that erasure in the log.
+		if stopList != "" && l.stopList != nil && slices.Contains(fresh, true) && stopList != l.stopList() {
+			return ErrStopListChanged
+		}
 		out.Warnings, changes, err = l.check(r, in, index, fresh)
 		return err
 	}

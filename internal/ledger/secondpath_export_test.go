@@ -15,7 +15,7 @@ func (l *Ledger) Commit(ctx context.Context, batch []Submission) (uint64, error)
 	if err != nil {
 		return 0, err
 	}
-	result, err := l.log.Append(ctx, l.group(in, &Outcome{}))
+	result, err := l.log.Append(ctx, l.group(in, "", &Outcome{}))
 	return result.Size, err
 }
 

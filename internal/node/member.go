@@ -22,6 +22,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 	"github.com/cityproof/cityproof/internal/ledger/scrub"
 	"github.com/cityproof/cityproof/internal/ledger/signingkey"
+	"github.com/cityproof/cityproof/internal/ledger/stopfile"
 	"github.com/cityproof/cityproof/internal/node/config"
 	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/outbox"
@@ -160,6 +161,7 @@ func (m *member) openLog(ctx context.Context) (err error) {
 	opts := ledger.Options{
 		AwaitSecond:   awaitSecond,
 		Vet:           m.waiting.vet,
+		StopList:      stopfile.InTray(m.cfg.Tray, m.cfg.City).Digests(),
 		City:          m.cfg.City,
 		DB:            m.db,
 		Log:           m.log,

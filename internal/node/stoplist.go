@@ -14,7 +14,7 @@ import (
 )
 
 // stopList is the part of a city's tray through which its officers' folders exchange the stop list.
-// The node only keeps it, and checks nothing against it.
+// The node searches nothing with it, because it can't know a namesake. Its door only compares digests.
 type stopList struct {
 	file   stopfile.File
 	logger *slog.Logger

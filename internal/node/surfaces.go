@@ -177,7 +177,7 @@ func (n *node) siteRoutes(ctx context.Context, mux *http.ServeMux, conn *grpc.Cl
 	mux.Handle("GET "+base+"/api/v1/complaints/open", crowd.AtMost(2, http.HandlerFunc(s.complaints.count)))
 	mux.Handle("GET "+base+"/api/v1/about", n.gate.Handler(http.HandlerFunc(s.serveAbout)))
 	mux.Handle("GET "+base+"/api/v1/dates", crowd.AtMost(2, http.HandlerFunc(s.serveDates)))
-	mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(s.complaints.serveTray))
+	mux.Handle("POST "+base+"/api/v1/tray", http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.complaints.serveTray(w, r, n.saveBackup) }))
 	mux.Handle("GET "+base+"/api/v1/openapi.json", describeAPI(publicPath(s.cfg)))
 	mux.Handle(base+"/", mountPages(pages, s.cfg))
 	return nil

@@ -107,8 +107,8 @@ func (c *complaints) submit(w http.ResponseWriter, r *http.Request) {
 	reply.Private(w, ticket.Issued{Hash: taken.Hash.String(), Ticket: string(taken.Format())})
 }
 
-// serveTray answers POST /api/v1/tray.
-func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
+// serveTray answers POST /api/v1/tray. saveBackup is that of the node.
+func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request, saveBackup func(context.Context) error) {
 	req, err := c.verifyRequest(http.MaxBytesReader(w, r.Body, ticket.MaxRequest))
 	if err != nil {
 		http.Error(w, "only the city's officers may open its tray: "+err.Error(), http.StatusForbidden)
@@ -120,6 +120,8 @@ func (c *complaints) serveTray(w http.ResponseWriter, r *http.Request) {
 		page.Stop, err = c.stops.serve(req.Stop)
 	case req.Cards != nil:
 		page.Cards, err = c.cards.serve(req.Cards, c.site.role.publishers())
+	case req.Saved:
+		page.Saved, err = c.saveErasures(r.Context(), saveBackup)
 	case req.Erase != "":
 		err = c.tray.Erase(req.Erase)
 	case req.Reject != "":

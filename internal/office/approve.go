@@ -95,7 +95,9 @@ func (o *Office) Approve(ctx context.Context, b *Batch) (first uint64, err error
 	if b.Stuck != nil {
 		return 0, refusal(b.Stuck, "nothing was signed; --reject takes the batch out of the tray")
 	}
-	if err := o.checkSigned(ctx, o.ExchangeStopList(ctx), nil, b.entries()...); err != nil {
+	list := o.ExchangeStopList(ctx)
+	check := func() error { return o.checkSigned(ctx, list, nil, b.entries()...) }
+	if err := check(); err != nil {
 		return 0, err
 	}
 	problems, err := o.checkNotices(ctx, signedDrafts("", b.entries()...)) // Days may have passed since the first signature.
@@ -113,7 +115,7 @@ func (o *Office) Approve(ctx context.Context, b *Batch) (first uint64, err error
 		}
 		signed = append(signed, draft.Submission{Envelope: e.Format(), Body: r.Raw})
 	}
-	out, err := o.Node.Publish(ctx, signed)
+	out, err := o.publishChecked(ctx, signed, list, check)
 	if _, stale := errors.AsType[*client.StaleError](err); stale {
 		return 0, refusal(err, "the log has changed since your colleague signed; reject this batch, and ask them to publish again")
 	}

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
@@ -78,6 +79,15 @@ func needsOf(drafts []*draft.Draft, log *History) [][]int {
 		at[d.Subject.String()] = i
 	}
 	needs := make([][]int, len(drafts))
+	for i, d := range drafts { // Between an amendment and the erasure of what it follows, pages would show the words as its change.
+		about := d.Body.GetNotice().GetAbout()
+		if leaf := d.Body.GetNotice().GetErasure().GetLeaf(); leaf != nil && len(about) > 0 {
+			if j, ok := at[about[0]]; ok && bytes.Equal(drafts[j].Base[:], leaf) {
+				needs[i] = append(needs[i], j)
+				needs[j] = append(needs[j], i)
+			}
+		}
+	}
 	inOrder := map[declaration.Kind]bool{} // the kinds whose numbers the file relies on
 	for i, d := range drafts {
 		names := d.References()

@@ -3,6 +3,7 @@ package office
 import (
 	"bytes"
 	"context"
+	"errors"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
@@ -111,4 +112,34 @@ func (o *Office) refuseWhileWaiting(ctx context.Context, t *update.Card) error {
 		}
 	}
 	return nil
+}
+
+// Column returns a column that one of the town's tables has published. table may be empty if only one has that header.
+func (o *Office) Column(ctx context.Context, table, header string) (*update.Column, error) {
+	cards, err := o.Tables(ctx)
+	if err != nil {
+		return nil, err
+	}
+	city, err := ReadCity(ctx, o.Node, nil)
+	if err != nil {
+		return nil, err
+	}
+	log := update.Log{Records: city.Records, Revision: city.Revision, Cards: cards}
+	if err := update.Link(log); err != nil {
+		return nil, err
+	}
+
+	const nothing = "nothing was erased; "
+	column, err := update.FindColumn(log, table, header)
+	switch {
+	case errors.Is(err, update.ErrNoColumn):
+		return nil, refusal(err, nothing+"write the header as the file has it. If an earlier release has imported the table, run cityproof import --update on it first")
+	case errors.Is(err, update.ErrSeveralTables):
+		return nil, misuse(err, nothing+"name one with --table")
+	case errors.Is(err, update.ErrNamesRows):
+		return nil, refusal(err, nothing+"erase each of those records as a whole, or take a name out of them with --keep-without")
+	case err != nil:
+		return nil, refusal(err, nothing+"update that table, and then repeat this")
+	}
+	return column, nil
 }

@@ -18,10 +18,18 @@ import (
 // This file changes what the city remembers in private of its erasures, and finds the erasures that it
 // has forgotten: those of earlier releases, and those of a stop list that was lost.
 
+// Erases is what an order takes away, beside the revisions that its notices name.
+type Erases struct {
+	// Stops are the entries that the order adds to the stop list.
+	Stops []stoplist.Entry
+	// Column is the one that the order takes back, or nil.
+	Column *update.Column
+	// Act is set by ErasureAct.Source.
+	Act ErasureAct
+}
+
 // erasing is one change of that memory.
 type erasing struct {
-	// words are those that go. They are empty for an order without words, and for forgetting.
-	words string
 	// records are those that lose a revision, or whose entries are deleted.
 	records []string
 	// notices are settled by this change, with the words or without them.
@@ -30,33 +38,38 @@ type erasing struct {
 	isForgetting bool
 }
 
-// noteErasing makes a change in the stop list and the cards, in a folder and on the node. Every erasure passes through it
-// before it is signed, and so do GiveWords and Forget. The error says that the node was not told, which the
-// folder's next exchange makes up for, or that the folder's copy could not be changed.
-func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) error {
+// noteErasing makes a change in the cards and then in the stop list, in a folder and on the node. So whoever meets the
+// new list at the door also finds the new cards. Every erasure passes through it before it is signed, and so do GiveWords
+// and Forget. The error says that the node was not told, which the folder's next exchange makes up for, or that the
+// folder's copy could not be changed.
+func (o *Office) noteErasing(ctx context.Context, in Folder, e erasing) (*StopList, error) {
 	city := o.Node.Known().City
 	if err := in.StopList(city).Merge(stoplist.Deleting(e.forget)); err != nil && e.forget != nil {
-		return err
+		return nil, err
 	}
+	unsaved := o.eraseInCards(ctx, e)
 
 	add := slices.Clone(e.add)
 	for _, n := range e.notices {
 		add = append(add, n.Entry(city))
 	}
-	if err := o.exchange(ctx, in, add).Unshared; err != nil {
-		return outage(fmt.Errorf("the stop list is changed in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
+	list := o.exchange(ctx, in, add)
+	if err := list.Unshared; err != nil {
+		return list, outage(fmt.Errorf("the stop list is changed in this folder, but not yet on the node: %w", err), "the next publication from this folder tells the node")
 	}
 
-	err := o.eraseInCards(ctx, e)
-	if err != nil && !errors.Is(err, ErrNoCards) {
-		o.warn(fmt.Sprintf("The cards of the town's tables may still have a header or fingerprints of what is erased: %v.", err))
+	if unsaved != nil && !errors.Is(unsaved, ErrNoCards) {
+		o.warn(fmt.Sprintf("The cards of the town's tables may still have a header or fingerprints of what is erased: %v.", unsaved))
 	}
-	return nil
+	return list, nil
 }
 
 // eraseInCards makes a change in each card that it concerns. Saving a card vouches for it, so one that no
 // officer has confirmed stays as it is.
 func (o *Office) eraseInCards(ctx context.Context, e erasing) error {
+	if e.records == nil {
+		return nil
+	}
 	cards, err := o.Tables(ctx)
 	if err != nil || len(cards) == 0 {
 		return err
@@ -96,20 +109,31 @@ func (o *Office) eraseInCards(ctx context.Context, e erasing) error {
 	return errors.Join(failed...)
 }
 
-// noteOrders calls noteErasing if a part orders an erasure. Once the text is gone, nobody could make its
-// entries again. Nothing holds the order up, and other folders' scripts stop while the node lacks them.
-func (o *Office) noteOrders(ctx context.Context, p *Part) {
-	e := erasing{words: p.ErasedWords, add: p.Stops}
+// noteOrders calls noteErasing if a part orders an erasure. Once the text is gone, nobody could make its entries
+// again. Only the card of a column holds the order up, because the next update would bring that column back. Other
+// folders' scripts stop while the node lacks the entries.
+func (s *sending) noteOrders(ctx context.Context, p *Part) error {
+	erases := cmp.Or(p.Erases, &Erases{})
+	e := erasing{add: erases.Stops}
 	for _, d := range p.Unsigned {
-		if n, ok := stoplist.NoticeOf(d.Body, o.Now()); ok {
+		if n, ok := stoplist.NoticeOf(d.Body, s.Now()); ok {
 			e.notices = append(e.notices, n)
 			e.records = append(e.records, n.About[0])
 		}
 	}
-
-	if e.notices != nil && !o.SkipsStopList {
-		_ = o.noteErasing(ctx, cmp.Or(o.Home, p.Folder), e) // The exchange has warned.
+	if e.notices == nil || s.SkipsStopList {
+		return nil
 	}
+
+	if erases.Column != nil {
+		e.records = nil // The card has what it needs of them.
+		if err := s.saveTable(ctx, erases.Column.CardAfter(p.Unsigned)); err != nil {
+			return err
+		}
+	}
+	list, _ := s.noteErasing(ctx, cmp.Or(s.Home, p.Folder), e) // The exchange has warned.
+	s.plan.stops = list
+	return s.recheck(ctx)
 }
 
 // GiveWords puts on the stop list the words that were erased from a record earlier.
@@ -124,7 +148,8 @@ func (o *Office) GiveWords(ctx context.Context, record, words string) error {
 	}
 
 	notices = slices.DeleteFunc(notices, func(n stoplist.Notice) bool { return !n.IsAbout(record) })
-	return o.noteErasing(ctx, o.Home, erasing{words: words, records: []string{record}, notices: notices, add: []stoplist.Entry{entry}})
+	_, err = o.noteErasing(ctx, o.Home, erasing{records: []string{record}, notices: notices, add: []stoplist.Entry{entry}})
+	return err
 }
 
 // Forget deletes entries from the stop list in Home and on the node, and waives the words of the erasures
@@ -142,7 +167,8 @@ func (o *Office) Forget(ctx context.Context, entries []stoplist.Entry, records .
 		}
 	}
 	notices = slices.DeleteFunc(notices, func(n stoplist.Notice) bool { return !n.IsAbout(records...) })
-	return o.noteErasing(ctx, o.Home, erasing{records: records, notices: notices, forget: entries, isForgetting: true})
+	_, err = o.noteErasing(ctx, o.Home, erasing{records: records, notices: notices, forget: entries, isForgetting: true})
+	return err
 }
 
 // Unlisted returns the log's notices of erasure of which a list has no entry.

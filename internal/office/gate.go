@@ -31,10 +31,11 @@ const bringAgain = "nothing was published; bring the table again at the desk, or
 // gate is one check of a plan.
 type gate struct {
 	*Office
-	plan  *Plan
-	stops *stoplist.List
-	cards []*update.Card
-	city  *City // nil until it is needed
+	plan   *Plan
+	stops  *stoplist.List
+	cards  []*update.Card
+	city   *City // nil until it is needed
+	groups []*group
 	// memory is the content of the folder's update.MemoryFile, or nil.
 	memory []byte
 }
@@ -45,6 +46,7 @@ type group struct {
 	part   *Part // the first that has one of them
 	drafts []*draft.Draft
 	partOf map[*draft.Draft]*Part
+	run    *update.Run // nil for drafts without one
 }
 
 // passGate adds to the parts' problems what the town has decided against, and fills in the plan's cards.
@@ -54,7 +56,8 @@ func (o *Office) passGate(ctx context.Context, plan *Plan, stops *stoplist.List)
 		return nil
 	}
 
-	g := &gate{Office: o, plan: plan, stops: stops}
+	g := &gate{Office: o, plan: plan, stops: stops, groups: groups}
+	plan.gate = g
 	var err error
 	g.cards, err = o.Tables(ctx)
 	isImport := func(some *group) bool {
@@ -133,6 +136,7 @@ func (g *group) files() declaration.Getter {
 // passUpdate takes drafts whose run has just held them against all that the town has.
 func (g *gate) passUpdate(ctx context.Context, some *group) error {
 	run := some.part.Run
+	some.run = run
 	switch {
 	case some.part.signed != nil: // Its card was written before its first signature.
 		return nil
@@ -150,6 +154,7 @@ func (g *gate) passDrafts(ctx context.Context, some *group) error {
 	if err != nil {
 		return err // Prepare has just read it for the review.
 	}
+	some.run = run
 	if err := g.readCity(ctx); err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // pending is the file NAME.pending, which holds signed records. It is written before they are sent and removed
-// after their receipts are saved. If an answer is lost, the next run sends the same bytes, and the node returns
+// after their receipts are saved, or when an ErasureAct ends. If an answer is lost, the next run sends the same bytes, and the node returns
 // the index that they already have.
 type pending struct {
 	Version int           `json:"version"`
@@ -44,6 +44,8 @@ type pendingItem struct {
 	// Version 1 stores neither of these: it has the source's drafts in order, and then their notices.
 	Draft int     `json:"draft,omitempty"` // place in the source, from 1; 0 for the notice of a change
 	Entry *uint64 `json:"entry,omitempty"` // index, once it has a receipt
+	// Receipt is what follows NAME in the path of that receipt. Only an erasure has it.
+	Receipt string `json:"receipt,omitempty"`
 
 	verified proof.Hash // as in draft.Submission; never read from a file
 }
@@ -80,7 +82,9 @@ func readPending(path string) (*pending, error) {
 	}
 	p := &pending{}
 	// With a path for a name, its receipt would leave the folder.
-	isBad := func(r pendingItem) bool { return strings.ContainsAny(r.Name, `/\`) || r.Draft < 0 }
+	isBad := func(r pendingItem) bool {
+		return strings.ContainsAny(r.Name, `/\`) || strings.Contains(r.Receipt, "..") || r.Draft < 0
+	}
 	err = json.Unmarshal(b, p)
 	isKnown := p.Version == pendingVersion || p.Version == pendingInBatches && p.Total > 0
 	if err != nil || !isKnown || p.Done > len(p.Records) || p.Done < 0 || slices.ContainsFunc(p.Records, isBad) {

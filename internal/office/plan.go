@@ -30,6 +30,8 @@ type Plan struct {
 	Rows *update.Review
 
 	cards  []*update.Card // that Send writes before it signs
+	stops  *StopList      // against which it was checked
+	gate   *gate          // nil unless it was checked against the cards
 	begun  []*Part        // the parts to send, and the one at which Prepare failed
 	failed error          // what Prepare has returned
 }
@@ -58,10 +60,11 @@ type Part struct {
 	LeftOut []update.ReviewedRow
 
 	review   *update.Review
-	unticked []string         // see update.Run
-	batches  [][]*draft.Draft // Unsigned, as it will be sent
-	underway []changes.Entry  // what an earlier run has signed, and the log lacks
-	signed   *pending         // nil while nothing is signed
+	unticked []string              // see update.Run
+	batches  [][]*draft.Draft      // Unsigned, as it will be sent
+	underway []changes.Entry       // what an earlier run has signed, and the log lacks
+	isSent   map[*draft.Draft]bool // those of Unsigned that have a receipt
+	signed   *pending              // nil while nothing is signed
 	// compared has the leaf of the revision that each long form was compared with, if the log had
 	// it. That is no Base, because a draft with a Base gets a notice.
 	compared map[*draft.Draft]proof.Hash
@@ -148,7 +151,8 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 	}
 	free := &numbers{ctx: ctx, client: o.Node}
 	ahead := newOutlook(NewHistory(ctx, o.Node))
-	stops := o.newStopping(o.stopListFor(ctx, sources), ahead.log)
+	plan.stops = o.stopListFor(ctx, sources)
+	stops := o.newStopping(plan.stops, ahead.log)
 	for _, s := range sources {
 		skipped, err := o.findPublished(ctx, s, len(sources) == 1)
 		part := &Part{Source: s, Skipped: skipped}
@@ -157,7 +161,7 @@ func (o *Office) Prepare(ctx context.Context, sources ...*Source) (_ *Plan, err 
 			err = o.prepare(ctx, part, free, ahead)
 		}
 		if err == nil && skipped == nil {
-			err = o.checkStopped(part, stops)
+			err = o.checkStopped(part, part.unsent(), stops)
 		}
 		if err != nil {
 			return plan, err
@@ -240,7 +244,7 @@ func (o *Office) prepare(ctx context.Context, p *Part, free *numbers, ahead *out
 		p.batches[i] = append(batch, notices[i]...)
 	}
 	p.Unsigned = slices.Concat(p.batches...)
-	if p.signed != nil {
+	if p.signed != nil && (p.Erases == nil || !p.resend) { // An erasure remembers that more was to come.
 		p.signed.Total = len(p.signed.Records) + len(p.Unsigned)
 	}
 	p.Problems = Problems(checkDrafts(p.Unsigned, o.Node.Known().City, o.Now()))

@@ -49,7 +49,8 @@ func (o *Office) Resend(ctx context.Context, dir string, lost []*Lost) (sent Rec
 }
 
 func (o *Office) resend(ctx context.Context, dir string, list *StopList, batch []*Lost, sent *Receipts) error {
-	if err := o.checkLost(ctx, dir, list, batch); err != nil {
+	check := func() error { return o.checkLost(ctx, dir, list, batch) }
+	if err := check(); err != nil {
 		return err
 	}
 	var subs []draft.Submission
@@ -64,7 +65,7 @@ func (o *Office) resend(ctx context.Context, dir string, list *StopList, batch [
 		}
 		subs = append(subs, sub)
 	}
-	out, err := o.Node.Publish(ctx, subs)
+	out, err := o.publishChecked(ctx, subs, list, check)
 	for i := 0; out != nil && i < len(out.Placed); i++ {
 		b, unsaved := out.Placed[i].Receipt().Format()
 		if unsaved == nil {

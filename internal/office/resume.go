@@ -15,6 +15,8 @@ import (
 	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
+var errNothingSigned = errors.New("nothing of this draft is signed")
+
 // resume loads the records that an earlier run signed for a source and did not finish sending. It
 // returns the drafts that are still to be signed.
 func (o *Office) resume(ctx context.Context, p *Part) (rest []*draft.Draft, err error) {
@@ -22,12 +24,15 @@ func (o *Office) resume(ctx context.Context, p *Part) (rest []*draft.Draft, err 
 		return nil, err
 	}
 	if p.signed == nil && p.resend { // It is an ordinary draft again.
-		return nil, errors.Join(errors.New("nothing of this draft is signed"), os.Remove(p.PendingFile()))
+		return nil, errors.Join(errNothingSigned, os.Remove(p.PendingFile()))
 	}
 	if p.signed == nil {
 		return p.Drafts, nil
 	}
 	p.signed.Total = max(p.signed.Total, len(p.signed.Records), len(p.Drafts))
+	if p.Erases != nil { // Its drafts are what a new search has left.
+		return p.Drafts, nil
+	}
 	edited, rest := p.Edited(), slices.Clone(p.Drafts)
 	for _, r := range p.signed.Records {
 		i := r.Draft - 1
@@ -56,7 +61,7 @@ func (o *Office) Abandon(ctx context.Context, pendingFile string) (Receipts, err
 	if err := o.readSigned(ctx, p); err != nil || p.signed == nil {
 		return Receipts{}, err
 	}
-	s := &sending{Office: o, placed: map[declaration.Subject]proof.Hash{}}
+	s := &sending{Office: o, plan: &Plan{stops: &StopList{}}, placed: map[declaration.Subject]proof.Hash{}}
 	if p.signed.arrived {
 		p.signed.Total = max(p.signed.Total, len(p.signed.Records))
 		if err := s.sendSigned(ctx, p); err != nil {

@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ground/durable"
@@ -67,7 +68,7 @@ func (o *Office) Send(ctx context.Context, plan *Plan, report func(Progress)) (R
 	if plan.failed != nil {
 		return Receipts{}, plan.failed
 	}
-	s := &sending{Office: o, report: report, total: plan.Count(), placed: map[declaration.Subject]proof.Hash{}}
+	s := &sending{Office: o, plan: plan, report: report, total: plan.Count(), placed: map[declaration.Subject]proof.Hash{}}
 	for _, p := range plan.ToSend() {
 		if len(p.Problems) > 0 {
 			return Receipts{}, &RulesError{File: p.File, Problems: plan.Problems()}
@@ -97,6 +98,7 @@ func (o *Office) Send(ctx context.Context, plan *Plan, report func(Progress)) (R
 // sending is one call of Send.
 type sending struct {
 	*Office
+	plan     *Plan
 	report   func(Progress)
 	total    int
 	receipts Receipts
@@ -115,7 +117,9 @@ func (s *sending) tell(step Progress) {
 // send publishes one part and writes its receipts. Each chunk is saved in NAME.pending before it is
 // sent, so a later run can resume.
 func (s *sending) send(ctx context.Context, p *Part) error {
-	s.noteOrders(ctx, p)
+	if err := s.noteOrders(ctx, p); err != nil {
+		return err
+	}
 	if err := s.upload(ctx, p); err != nil {
 		return err
 	}
@@ -126,10 +130,7 @@ func (s *sending) send(ctx context.Context, p *Part) error {
 	for race := 0; ; {
 		if signed.Done == len(signed.Records) {
 			if len(next) == 0 {
-				if err := p.writeEntries(); err != nil {
-					return err
-				}
-				return errors.Join(os.Remove(p.PendingFile()), s.dropMargins(p))
+				return s.end(p)
 			}
 			if err := s.sign(ctx, p, next[0]); err != nil {
 				signed.dropOpen()
@@ -150,12 +151,25 @@ func (s *sending) send(ctx context.Context, p *Part) error {
 	}
 }
 
+// end removes the pending file of a part that is in the log. That of an erasure stays until the act ends.
+func (s *sending) end(p *Part) error {
+	if p.Erases != nil {
+		return p.signed.write(p.PendingFile())
+	}
+	if err := p.writeEntries(); err != nil {
+		return err
+	}
+	return errors.Join(os.Remove(p.PendingFile()), s.dropMargins(p))
+}
+
 // begin sets up the pending file of a part, which sign will write.
 func (s *sending) begin(p *Part) (err error) {
 	if p.signed == nil {
 		p.signed = &pending{Version: pendingVersion, Node: s.Node.String(), Source: sourceHash(p.Data), Total: len(p.Unsigned)}
 	}
-	if len(p.batches) > 0 && len(p.batches[0]) < p.signed.Total {
+	if p.Erases != nil { // What is left of it is searched for again, and so needs no consent.
+		p.signed.Version = pendingInBatches
+	} else if len(p.batches) > 0 && len(p.batches[0]) < p.signed.Total {
 		p.signed.Version = pendingInBatches
 		if p.signed.Consent == nil {
 			p.signed.Consent, err = s.consentTo(p, p.Unsigned)
@@ -188,7 +202,7 @@ func savePending(p *Part, err error) error {
 	if errors.As(err, &rules) {
 		err = fromNode(p.File, p.openDrafts(), rules)
 	}
-	if forbidden || errors.As(err, &stale) || rules != nil {
+	if forbidden || errors.As(err, &stale) || rules != nil || errors.As(err, new(*recheckError)) {
 		signed.dropOpen()
 	}
 	signed.Held = signed.Held || errors.Is(err, client.ErrWaiting)
@@ -293,7 +307,8 @@ func (s *sending) withhold(in Folder, d *draft.Draft, revision uint32) (*draft.D
 // sendSigned sends the signed records that have no receipt yet, and writes their receipts.
 func (s *sending) sendSigned(ctx context.Context, p *Part) error {
 	signed := p.signed
-	out, err := s.Node.Publish(ctx, signed.submissions(signed.Done, len(signed.Records)))
+	subs := signed.submissions(signed.Done, len(signed.Records))
+	out, err := s.publishChecked(ctx, subs, s.plan.stops, func() error { return s.recheck(ctx) })
 	if out == nil {
 		return err
 	}
@@ -314,12 +329,30 @@ func (s *sending) sendSigned(ctx context.Context, p *Part) error {
 	}
 	// What has a receipt is never sent again. If it stayed, each chunk of a long file would write
 	// all earlier ones into NAME.pending once more.
-	for _, pl := range out.Placed {
+	files := s.receipts.Files[len(s.receipts.Files)-len(out.Placed):]
+	for i, pl := range out.Placed {
 		s.placed[pl.Statement.Subject] = pl.Hash
 		r := &signed.Records[signed.Done]
 		r.Envelope, r.Body, r.Entry = nil, nil, new(pl.Index)
+		if p.Erases != nil {
+			r.Receipt = strings.TrimPrefix(files[i], p.Name)
+		}
 		signed.Done++
 		signed.arrived = false
 	}
+	if err == nil {
+		p.noteSent(signed.of)
+	}
 	return err
+}
+
+// noteSent notes that the signed records are in the log. drafts is nil if an earlier run has signed them.
+func (p *Part) noteSent(drafts []*draft.Draft) {
+	if p.isSent == nil {
+		p.isSent = map[*draft.Draft]bool{}
+	}
+	for _, d := range drafts {
+		p.isSent[d] = true
+	}
+	p.underway = nil
 }

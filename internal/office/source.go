@@ -13,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/ground/userfile"
 	"github.com/cityproof/cityproof/internal/office/workspace"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
 )
 
 // Source is one file of declarations. It is published atomically if it fits in one batch.
@@ -38,10 +37,8 @@ type Source struct {
 	Unsaved []update.PrivateFile
 	// Run is that of the update which has just made the drafts, or nil. Any other names its file in its drafts.
 	Run *update.Run
-	// Stops are the entries that an erasure adds to the stop list. Send adds them before it signs.
-	Stops []stoplist.Entry
-	// ErasedWords are those that an erasure takes out, if the officer has given any.
-	ErasedWords string
+	// Erases is set for the order of an ErasureAct.
+	Erases *Erases
 
 	listed bool // found by listing a folder, not named by the user
 	resend bool // nobody has seen the drafts, so only what is signed already may be sent

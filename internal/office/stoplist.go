@@ -23,6 +23,10 @@ type StopList struct {
 	// Unsure is set if the node's list can't be read, or a list is damaged and no whole one was there to mend it.
 	// Prepare then refuses all but withdrawals and erasures.
 	Unsure error
+
+	// digest is that of the node's list, all of which this one has. It is empty if the node's was not read.
+	digest string
+	in     Folder // that has the copy
 }
 
 var (
@@ -59,10 +63,15 @@ func (o *Office) exchange(ctx context.Context, in Folder, add []stoplist.Entry) 
 		saved = stamped
 	}
 	o.saveStopList(file, saved, isWhole && unread != nil)
+	digest := ""
 	if unshared == nil {
+		digest = theirs.Digest()
 		unshared = o.addToStopList(ctx, theirs.Lacks(own.All()), isNodeDamaged && canMend)
 	}
-	out := &StopList{List: own, Unshared: unshared}
+	if unshared == nil {
+		digest = own.Digest()
+	}
+	out := &StopList{List: own, Unshared: unshared, digest: digest, in: in}
 	switch {
 	case unread != nil && !isWhole:
 		out.Unsure = outage(fmt.Errorf("%w, and the node's list can't replace it: %w", unread, cmp.Or(unshared, errNodeDamage)),

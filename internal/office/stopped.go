@@ -133,29 +133,18 @@ func (s *stopping) search(body *declarationv1.Body, files declaration.Getter) st
 		return nil
 	}
 	all := s.scanner.InBody(body)
-	for _, a := range declaration.Attachments(declaration.Joined(body)) {
-		for _, f := range s.scanner.InFile(a, contentOf(body, a, files)) {
+	for _, file := range declaration.Files(body) {
+		content, err := files([sha256.Size]byte(file.GetSha256())) // A draft has a long file whole, and a node in parts.
+		if err != nil {
+			content, _ = files.Content(body, file)
+		}
+		for _, f := range s.scanner.InFile(file.GetTitle(), content) {
 			if !all.Has(f.Entry) {
 				all = append(all, f)
 			}
 		}
 	}
 	return all
-}
-
-// contentOf returns an attached file, which may lie in parts. It returns nil for a link.
-func contentOf(body *declarationv1.Body, whole *declarationv1.Attachment, files declaration.Getter) (content []byte) {
-	if len(whole.GetSha256()) != sha256.Size || whole.GetSize() == 0 {
-		return nil
-	}
-	if all, err := files([sha256.Size]byte(whole.GetSha256())); err == nil {
-		return all
-	}
-	for _, part := range declaration.Parts(body, whole.GetSha256()) {
-		data, _ := files([sha256.Size]byte(part.GetSha256()))
-		content = append(content, data...)
-	}
-	return content
 }
 
 // aboutChange returns the records of a notice of change, and nil for any other draft.
@@ -212,12 +201,11 @@ func (o *Office) stopListFor(ctx context.Context, sources []*Source) *StopList {
 	return o.exchange(ctx, cmp.Or(o.Home, sources[i].Folder), nil)
 }
 
-// checkStopped adds to a part's problems and doubts. What an earlier run has signed may be older than the erasure.
-func (o *Office) checkStopped(p *Part, s *stopping) error {
+// checkStopped adds to a part's problems and doubts those of some of its drafts.
+func (o *Office) checkStopped(p *Part, drafts []*draft.Draft, s *stopping) error {
 	if p.Copies {
 		return nil
 	}
-	drafts := slices.Concat(signedDrafts(p.File, p.underway...), p.Unsigned)
 	files := filesOf(slices.Concat(p.Unsigned, p.Drafts), p.Folder)
 	problems, doubts, err := s.check(drafts, files)
 	p.Problems = append(p.Problems, problems...)

@@ -38,7 +38,26 @@ type TrayRequest struct {
 	Stop json.RawMessage `json:"stop,omitempty"`
 	// Cards is a card.Request. The answer of a node that keeps no cards has none.
 	Cards json.RawMessage `json:"cards,omitempty"`
+	// Saved asks the node to finish its erasures, and then to run a whole round of its backup.
+	Saved bool `json:"saved,omitempty"`
 }
+
+// Saving is how far a node has come with a request for Saved. The answer of an older node has none.
+type Saving string
+
+// The answers. The sender asks again until it gets IsSaved.
+const (
+	IsErasing Saving = "erasing" // the log still has a text whose erasure is ordered
+	IsSaving  Saving = "saving"  // its backup may still have one
+	IsSaved   Saving = "saved"   // neither has, or the node has no backup
+)
+
+// StopListKey is the gRPC metadata key, and the HTTP header, under which a batch names the digest of the stop
+// list against which it was checked. ReasonStopList is the node's refusal if its own list has another.
+const (
+	StopListKey    = "cityproof-stop-list"
+	ReasonStopList = "STOP_LIST_CHANGED"
+)
 
 // PageSize is the most letters of a TrayPage.
 const PageSize = 100
@@ -50,6 +69,7 @@ type TrayPage struct {
 	Next    string          `json:"next,omitempty"`  // empty on the last page
 	Stop    json.RawMessage `json:"stop,omitempty"`  // a stoplist.Page
 	Cards   json.RawMessage `json:"cards,omitempty"` // a card.Page
+	Saved   Saving          `json:"saved,omitempty"`
 }
 
 // Letter is a complaint as an officer reads it. It lacks the salt, so it proves nothing to others.

@@ -130,29 +130,24 @@ func hasOtherSpaces(text, word string) bool {
 	return false
 }
 
-// textsOf returns every text in a body, with names, addresses and codes, and the labels by which
-// pages show its terms. Hashes, salts and the names of fields are not what a city says.
+// textsOf returns the texts of a body, and the labels by which pages show its terms.
 func textsOf(body *declarationv1.Body) (texts, labels []string) {
-	technical := []protoreflect.Name{"lang", "language", "field_path", "media_type"}
-	_ = protorange.Range(declaration.WithoutWords(body).ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
-		last := path.Index(-1)
-		switch value := last.Value.Interface().(type) {
-		case string:
-			if field := last.Step.FieldDescriptor(); field == nil || !slices.Contains(technical, field.Name()) {
-				texts = append(texts, value)
-			}
-		case protoreflect.Message:
-			code, _ := value.Interface().(*declarationv1.Term)
-			if term, ok := vocabulary.Lookup(schemeOf(code), code.GetCode()); ok {
-				for _, lang := range vocabulary.Languages() {
-					labels = append(labels, term.Label(lang))
-				}
+	for _, text := range declaration.Texts(body) {
+		texts = append(texts, text)
+	}
+
+	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
+		message, isMessage := path.Index(-1).Value.Interface().(protoreflect.Message)
+		if !isMessage {
+			return nil
+		}
+		code, _ := message.Interface().(*declarationv1.Term)
+		if term, ok := vocabulary.Lookup(schemeOf(code), code.GetCode()); ok {
+			for _, lang := range vocabulary.Languages() {
+				labels = append(labels, term.Label(lang))
 			}
 		}
 		return nil
 	})
-	for _, cell := range declaration.Words(body) { // A piece may end inside a word.
-		texts = append(texts, cell.Head, cell.Value)
-	}
 	return texts, labels
 }

@@ -111,6 +111,9 @@ func (e *StaleError) Error() string {
 // ErrWaiting reports that the node has put a batch into its tray, where a second officer must sign it.
 var ErrWaiting = errors.New("it is signed, and waits for a second officer's signature")
 
+// ErrStopListChanged reports that the node has refused a batch, because it was checked against another stop list.
+var ErrStopListChanged = errors.New("the stop list has changed since the batch was checked against it")
+
 // Refusal is why a node did not do what it was asked.
 type Refusal int
 
@@ -195,8 +198,11 @@ func nodeError(err error, first int) error {
 				return stale
 			}
 		case *errdetails.ErrorInfo:
-			if d.GetReason() == ticket.ReasonWaiting {
+			switch d.GetReason() {
+			case ticket.ReasonWaiting:
 				return ErrWaiting
+			case ticket.ReasonStopList:
+				return ErrStopListChanged
 			}
 		case *errdetails.RetryInfo:
 			e.RetryAfter = max(0, d.GetRetryDelay().AsDuration())

@@ -7,7 +7,10 @@ import (
 	"fmt"
 	"io"
 
+	"google.golang.org/grpc/metadata"
+
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
 )
@@ -58,6 +61,15 @@ func (c *Client) Publish(ctx context.Context, subs []draft.Submission) (*Outcome
 		first += n
 	}
 	return out, nil
+}
+
+// PublishChecked is Publish for submissions that were checked against the stop list with some digest. It returns
+// ErrStopListChanged if the node's list has another. The empty digest passes.
+func (c *Client) PublishChecked(ctx context.Context, subs []draft.Submission, stopList string) (*Outcome, error) {
+	if stopList != "" {
+		ctx = metadata.AppendToOutgoingContext(ctx, ticket.StopListKey, stopList)
+	}
+	return c.Publish(ctx, subs)
 }
 
 // checkOwn rejects submissions that the node would refuse or whose receipts could not be verified.

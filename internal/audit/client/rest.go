@@ -12,11 +12,13 @@ import (
 
 	"google.golang.org/genproto/googleapis/api/annotations"
 	"google.golang.org/grpc"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 )
 
 // restConn carries the calls of the generated client over the node's web port, at the addresses
@@ -77,6 +79,10 @@ func (c restConn) overWeb(ctx context.Context, method string, in []proto.Message
 		return false, err
 	}
 	req.Header = http.Header{"User-Agent": {c.web.opts.UserAgent}, "Content-Type": {"application/json"}, "Cache-Control": {"no-cache"}}
+	sent, _ := metadata.FromOutgoingContext(ctx)
+	for _, digest := range sent.Get(ticket.StopListKey) {
+		req.Header.Set(ticket.StopListKey, digest)
+	}
 	resp, err := c.web.client.Do(req)
 	if err != nil {
 		return false, unreached(err)

@@ -10,6 +10,8 @@ import (
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/prooffile"
 	"github.com/cityproof/cityproof/internal/cli/app"
+	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/table"
 	"github.com/cityproof/cityproof/internal/serve/describe"
 )
 
@@ -94,6 +96,9 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 	if len(result.Declared)+len(result.Later)+len(result.Doubted) > 0 {
 		return prooffile.AbsenceError(result)
 	}
+	if err := d.refuseWordInFiles(ctx, result, bodies); err != nil {
+		return err
+	}
 	sources, err := describe.AbsenceSources(ctx, d.register, result)
 	if err != nil {
 		return err
@@ -108,4 +113,41 @@ func (d *dossier) writeAbsence(ctx context.Context, a *app.App) error {
 		a.Say("%s", a.Fit(line))
 	}
 	return prooffile.AbsenceError(result)
+}
+
+// refuseWordInFiles returns an error if an attached text or workbook has the word. A proof holds no attachments,
+// so it would verify all the same.
+func (d *dossier) refuseWordInFiles(ctx context.Context, result *absence.Result, bodies func([sha256.Size]byte) []byte) error {
+	if d.word == "" {
+		return nil
+	}
+	word, err := absence.WordFinder(d.word)
+	if err != nil {
+		return err
+	}
+
+	get := declaration.Getter(func(sum [sha256.Size]byte) ([]byte, error) { return d.log.Source.Attachment(ctx, sum) })
+	isSearched := map[string]bool{}
+	for _, e := range result.Partial {
+		body, _ := declaration.PeekBody(bodies(e.Statement.BodySHA256)) // The proof has read it.
+		for _, file := range declaration.Files(body) {
+			if isSearched[string(file.GetSha256())] {
+				continue
+			}
+			isSearched[string(file.GetSha256())] = true
+
+			content, err := get.Content(body, file)
+			if err != nil {
+				return app.Unknown(fmt.Errorf("reading the file %q of %s, which may have the word: %w", file.GetTitle(), e.Statement.Subject, err),
+					"no dossier was written; try again, or read from another node")
+			}
+			hasWord := false
+			table.Texts(content, func(text string) { hasWord = hasWord || word.In(text) })
+			if hasWord {
+				return app.Refused(fmt.Errorf("%s had published %q by %s: it stands in the file %q of %s", d.city, d.word, result.Day, file.GetTitle(), e.Statement.Subject),
+					fmt.Sprintf("cityproof show %s --revision %d --attachments FOLDER saves that file", e.Statement.Subject, e.Statement.Revision))
+			}
+		}
+	}
+	return nil
 }

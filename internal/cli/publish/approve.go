@@ -119,8 +119,13 @@ func (p *Publisher) approve(ctx context.Context, a *app.App, o *office.Office, b
 		return err
 	}
 	a.Say("In the log, from entry %d on. Your colleague gets the receipts by sending it again.", first)
-	if b.Erases != nil {
-		p.sayFilesLeft(a, erasure.TracesOfBatch(b, p.home))
+	if b.Erases == nil {
+		return nil
+	}
+
+	p.sayFilesLeft(a, erasure.TracesOfBatch(b, p.home))
+	if err := o.AwaitErased(ctx, defaultWait); err != nil {
+		return app.Unknown(err, "your signature is in the log; your colleague finishes the erasure by running her command again")
 	}
 	return nil
 }

@@ -15,14 +15,13 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/local"
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
-	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/cli/app"
 	"github.com/cityproof/cityproof/internal/cli/term"
-	"github.com/cityproof/cityproof/internal/drafting/shorthand"
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/erasure"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
+	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -34,17 +33,27 @@ type eraser struct {
 	ground, authority, citation, reason, without       string
 	emergency, withNotices, again, keeps, allRevisions bool
 	forgets, onlyGivesWords                            bool
+	column, table                                      string
+
+	act   office.ErasureAct
+	begun *office.Begun // nil while nothing of the act is in the log
+	// hasAsked has the revisions about which she has said whether they mean somebody else.
+	hasAsked map[string]bool
+	strays   []string // see update.Column.Strays
 }
 
 func eraseCommand(a *app.App) *cobra.Command {
-	var e eraser
+	e := eraser{hasAsked: map[string]bool{}}
+	e.awaitsLater = true
 	cmd := &cobra.Command{
 		Use:   "erase SUBJECT --ground GROUND --authority WHO --reason TEXT",
 		Short: "Remove a record's body by order; the signed notice of it stays",
 		Long: `Publishes a notice that says which body is erased, on what ground and by whose
 authority, and has the node delete that body. Its entry in the log, the notice
 and a visible gap remain, and every proof still holds. It can't be undone.
-In an alliance the body goes once the notice is final; --final waits for that.
+The command exits with 0 only when the text has left the log and the node's
+backup. If that takes longer than --wait, or anything cuts it off, the exit code
+is 3, and the same command finishes the erasure.
 
 To take a name out of a record, give it to --keep-without. If you amend the
 record first, pages and monitors show the name as what has changed. Every
@@ -59,6 +68,9 @@ It is 3 if something could not be read.
 Without words, one revision goes, and the command lists those that stay. Either
 way, the notices of change and yearly reports that quote the text go with it.
 
+With --column and no SUBJECT, a column goes from every revision of a table's
+records. The records stay, and the column is private from then on.
+
 A fingerprint of what is erased goes on the city's private stop list, which keeps
 every officer from publishing it again by mistake. With --forget, the command
 erases nothing: it deletes the entries of a record from that list, or the entry
@@ -71,6 +83,7 @@ them to --keep-without, with no ground, authority or reason, or waive them with
 Grounds: court_order, legal_duty, personal_data. Nodes that copy the log obey at
 once for personal_data and with --emergency, and otherwise after 14 days.`,
 		Example: `  cityproof erase dep/17 --ground court_order --authority "Rechtbank Den Haag" --reason "…"
+  cityproof erase --column "Case officer" --ground personal_data --authority "Privacy office" --reason "…"
   cityproof erase --forget
   cityproof erase --forget dep/17`,
 	}
@@ -87,7 +100,13 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().BoolVar(&e.again, "again", false, "order it again, on another ground or with another key, for copies that still serve it")
 	cmd.Flags().StringVar(&e.without, "keep-without", "", "keep the record, with […] in place of these `words`")
 	cmd.Flags().BoolVar(&e.allRevisions, "all-revisions", true, "with --keep-without, erase every revision that has the words; =false takes only the newest")
+	cmd.Flags().StringVar(&e.column, "column", "", "take the column with this `header` out of all records of its table")
+	cmd.Flags().StringVar(&e.table, "table", "", "with --column, the table's `name`, if several have that header")
+	cmd.Flags().Lookup("wait").Usage = "how long to wait for the witnesses and the node's backup"
 	cmd.Args = e.checkArgs
+	for _, other := range []string{"forget", "keep-without", "revision", "all-revisions", "with-notices", "again"} {
+		cmd.MarkFlagsMutuallyExclusive("column", other)
+	}
 	cmd.MarkFlagsMutuallyExclusive("forget", "keep-without")
 	cmd.MarkFlagsMutuallyExclusive("forget", "revision")
 	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
@@ -100,7 +119,7 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 			return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
 		}
 		e.allRevisions = e.allRevisions && e.keeps
-		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args[0]) })
+		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args) })
 	}
 	return cmd
 }
@@ -118,99 +137,70 @@ func (e *eraser) checkArgs(cmd *cobra.Command, args []string) error {
 			_ = cmd.MarkFlagRequired(name)
 		}
 	}
+	if cmd.Flags().Changed("column") {
+		return cobra.NoArgs(cmd, args)
+	}
 	return cobra.ExactArgs(1)(cmd, args)
 }
 
-func (e *eraser) run(ctx context.Context, a *app.App, subject string) error {
-	if err := e.findWorkspace("."); err != nil {
-		return err
-	}
-	found, err := e.find(ctx, a, subject)
+// orderAbout searches for what is left to erase of a record, and orders that. Where nobody can be asked, it
+// returns the other records that have the words.
+func (e *eraser) orderAbout(ctx context.Context, a *app.App, subject string) (*erasureRound, error) {
+	query := erasure.Query{Subject: subject, Revision: e.revision, Words: e.without, OnlyWords: e.keeps, Chooses: e.chooses, Marks: e.marks(ctx, a)}
+	found, err := erasure.Find(ctx, e.client, query)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if isDone, err := e.giveWords(ctx, a, found); isDone || err != nil {
-		return err
+	round := &erasureRound{found: found}
+	if e.begun == nil {
+		if isDone, err := e.begin(ctx, a, found); isDone || err != nil {
+			return nil, err
+		}
 	}
 
 	order, err := e.order(found)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	undecided, err := e.offerOthers(a, found, &order)
+	round.undecided, err = e.offerOthers(a, found, &order)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	if order.Erase == nil && undecided != nil {
-		return e.verdict(a, found, undecided, "nothing was erased")
+	if order.Erase == nil && (e.begun != nil || round.undecided != nil) {
+		return round, nil
 	}
 	if order.Erase == nil && e.keeps { // The plan says why the words are not there.
 		order.Erase = []*erasure.Revision{found.Named}
 		order.Keep = order.Erase
 	}
 
-	plan, err := planErasure(a, found, order, subject)
-	if err != nil {
-		return err
-	}
-	printErased(a, plan)
-	e.printLeft(a, found, plan, undecided)
-	warnOfDuties(a, found.Book, plan)
-	a.Say("%s", a.Fit(plan.LostProofs(words.English()).String()))
-	e.sayWhoServes(a, plan)
-
-	if err := e.carryOut(ctx, a, found.Named.Statement.Subject.String(), plan); err != nil {
-		return err
-	}
-	return e.verdict(a, found, undecided, "the rest is erased")
-}
-
-// carryOut publishes an order, and ends on its result.
-func (e *eraser) carryOut(ctx context.Context, a *app.App, subject string, plan *erasure.Proposal) error {
-	if plan.Stops != nil {
-		a.Say("%s", a.Fit(words.English().Text("stop.notice")+" For that, use cityproof erase --forget "+subject+"."))
-	}
-	source := office.Composed(e.dir, "erase", subject, plan.Drafts...)
-	source.Stops = plan.Stops
-	source.ErasedWords = plan.Words
-	err := readAndPublish(ctx, a, &e.Publisher, ".", func(shorthand.Workspace) ([]*office.Source, error) { return []*office.Source{source}, nil })
-	switch {
-	case errors.Is(err, client.ErrWaiting):
-		a.Say("Nothing is erased until a colleague has signed.")
-	case err == nil:
-		a.Say("The erasure is in the log.")
-	case !e.hasSent: // Otherwise only the witnesses are missing.
-		return err
-	}
-	e.sayFilesLeft(a, plan.Traces)
-	return err
-}
-
-// find searches the log. What can't be read holds no order up.
-func (e *eraser) find(ctx context.Context, a *app.App, subject string) (*erasure.Found, error) {
-	node, err := a.Dial(ctx, e.Connection, e.ws)
+	round.plan, err = planErasure(a, found, order, subject)
 	if err != nil {
 		return nil, err
 	}
-	defer node.Close()
-	query := erasure.Query{Subject: subject, Revision: e.revision, Words: e.without, OnlyWords: e.keeps, Chooses: e.chooses, Marks: e.marks(ctx, a)}
-	found, err := erasure.Find(ctx, node, query)
-	if err != nil {
-		return nil, err
-	}
+	printErased(a, round.plan)
+	e.printLeft(a, found, round.plan, round.undecided)
+	return round, nil
+}
+
+// begin says what only a new act needs to. It reports whether all that was to do was to give words to the stop list.
+func (e *eraser) begin(ctx context.Context, a *app.App, found *erasure.Found) (isDone bool, _ error) {
 	if found.Named.Body == nil && !e.allRevisions {
 		sayUnsearched(a, found)
 	}
 	if found.Named.ErasedBy == nil {
 		a.NoEffect("again", "it is not erased yet")
 	}
-	return found, nil
+	return e.giveWords(ctx, a, found)
 }
 
 // chooses takes no revision for a part of a longer word, because nobody ticks each as at the desk.
 func (e *eraser) chooses(r *erasure.Revision) bool {
+	if r.Ordered != nil && e.begun.HasNotice(r.Ordered.Subject) {
+		return false
+	}
 	if !e.allRevisions {
-		return r.IsNamed
+		return r.IsNamed && (e.begun == nil || !e.keeps || r.HasWholeWords)
 	}
 	subject := r.Statement.Subject
 	isOtherNotice := subject.Kind == declaration.Notice && subject.String() != r.Group
@@ -246,14 +236,15 @@ func (e *eraser) order(found *erasure.Found) (erasure.Order, error) {
 	ground := declarationv1.ErasureGround_value["ERASURE_GROUND_"+strings.ToUpper(e.ground)]
 	o := erasure.Order{
 		Erase: found.Chosen, Ground: declarationv1.ErasureGround(ground), Emergency: e.emergency, Again: e.again,
-		Authority: e.authority, Citation: e.citation, Reason: e.reason, Language: e.ws.Language,
+		Authority: e.authority, Citation: e.citation, Reason: e.reason, Language: e.ws.Language, Contact: e.ws.Contact,
+		Allows: func(string) bool { return e.allowErased },
 	}
 	if ground == 0 {
 		return o, app.Usage(fmt.Errorf("unknown ground %q", e.ground), "court_order, legal_duty or personal_data")
 	}
 
 	switch {
-	case e.allRevisions:
+	case e.allRevisions || e.column != "":
 		o.Keep = erasure.Keepable(o.Erase)
 	case e.keeps:
 		o.Keep = o.Erase
@@ -281,7 +272,11 @@ func planErasure(a *app.App, found *erasure.Found, order erasure.Order, subject 
 		return nil, app.Refused(err, "cityproof show "+term.Line(subject)+" shows the notice; if a copy still serves personal data, add --again")
 	}
 	if repeat, ok := errors.AsType[*erasure.RepeatError](err); ok {
-		return nil, app.Refused(err, "nothing was erased; give --"+repeat.Field+" without these words")
+		hint := "nothing was erased; give --" + repeat.Field + " without these words"
+		if repeat.IsGuess {
+			hint += ", or add --allow-erased if they name nobody"
+		}
+		return nil, app.Refused(err, hint)
 	}
 	if err != nil {
 		return nil, app.Refused(err, "nothing was erased; cityproof show prints its texts")
@@ -296,13 +291,24 @@ func printErased(a *app.App, plan *erasure.Proposal) {
 		if len(plan.Erased) > 1 || !kept.Of.IsNamed {
 			name += " " + kept.Of.Statement.Subject.String()
 		}
-		a.Say("%s stays, and will say:", name)
+		if kept.Texts != nil {
+			a.Say("%s stays, and will say:", name)
+		}
 		for _, text := range kept.Texts {
 			a.Say("  %s", term.Line(text))
+		}
+		if kept.TakenOff != nil {
+			a.Say("%s stays WITHOUT these files, links and addresses, which have the words:", name)
+		}
+		for _, what := range kept.TakenOff {
+			a.Say("  %s", term.Line(what))
 		}
 		if kept.Longer != nil {
 			a.Say("These longer words STAY: %s", term.Line(strings.Join(kept.Longer, ", ")))
 		}
+	}
+	for _, header := range plan.Columns {
+		a.Say("The cells under the header %q STAY. To take them back too, say no, and use --column.", term.Line(header))
 	}
 	for _, w := range plan.Warnings.All(erasure.PartStays) {
 		a.Say("A part of the name STAYS in %s:", whereItStays(plan, w.Revision))
@@ -311,7 +317,7 @@ func printErased(a *app.App, plan *erasure.Proposal) {
 		}
 	}
 	printUnsearchedFiles(a, plan.Warnings)
-	if plan.Kept != nil && plan.Words != "" {
+	if plan.Kept != nil && slices.ContainsFunc(plan.Stops, func(e stoplist.Entry) bool { return e.Kind == stoplist.Words }) {
 		a.Say("If the record comes from a table, write […] there too. No update changes a\nfield that has this mark.")
 	}
 	for _, r := range plan.Erased {
@@ -320,6 +326,11 @@ func printErased(a *app.App, plan *erasure.Proposal) {
 	if slices.ContainsFunc(plan.Erased, func(r *erasure.Revision) bool { return len(publication.Attachments(r.Body)) > 0 }) {
 		a.Say("An attached file goes only when every revision that names it is erased.")
 	}
+	printUnsearched(a, plan)
+}
+
+// printUnsearched says what the search could not read.
+func printUnsearched(a *app.App, plan *erasure.Proposal) {
 	if w := plan.Warnings.Of(erasure.QuotesUnsearched); w != nil {
 		a.Note("warning: could not read all notices, so some may go on quoting the text: %s", term.Line(w.Err.Error()))
 	}

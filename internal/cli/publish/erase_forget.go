@@ -133,11 +133,7 @@ func (e *eraser) giveWords(ctx context.Context, a *app.App, found *erasure.Found
 		return false, nil
 	}
 
-	o, err := e.Open(ctx, a)
-	if err != nil {
-		return false, err
-	}
-	defer e.Close()
+	o := e.office(a)
 	if !e.onlyGivesWords {
 		notices, err := o.Unlisted(ctx, o.ExchangeStopList(ctx).List)
 		if err != nil || !slices.ContainsFunc(notices, func(n stoplist.Notice) bool { return n.IsAbout(record) }) {

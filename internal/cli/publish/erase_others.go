@@ -56,6 +56,13 @@ func (e *eraser) offerOthers(a *app.App, found *erasure.Found, o *erasure.Order)
 	}
 
 	for _, other := range others {
+		if e.hasAsked[other.revisions[len(other.revisions)-1].ID()] {
+			continue
+		}
+		for _, r := range other.revisions {
+			e.hasAsked[r.ID()] = true
+		}
+
 		a.Say("%s has it too:", other.subject)
 		other.print(a)
 		agrees, err := a.Agrees("Erase it there too? Say no if it means somebody else.")
@@ -144,7 +151,11 @@ func (e *eraser) verdict(a *app.App, found *erasure.Found, undecided []otherReco
 	if !e.keeps {
 		hint = "anybody can test a guess against their id, so erase each with --revision"
 	}
-	if !e.allowErased && !e.isAttended(a) {
+	if e.strays != nil {
+		records = e.strays
+		hint = "they have a cell under that header, and no table's card has them. Run cityproof import --update on their table, and then repeat this"
+	}
+	if e.column == "" && !e.allowErased && !e.isAttended(a) {
 		for _, w := range found.Warnings.All(erasure.InNoticeOfErasure) {
 			records = append(records, w.Where)
 		}
@@ -160,7 +171,7 @@ func (e *eraser) verdict(a *app.App, found *erasure.Found, undecided []otherReco
 	switch {
 	case records != nil:
 		return app.Usage(fmt.Errorf("it is still public in %s", strings.Join(records, ", ")), done+"; "+hint)
-	case unread != nil && e.keeps:
+	case unread != nil && (e.keeps || e.column != ""):
 		return app.Unknown(fmt.Errorf("not all records could be searched: %w", unread.Err), done+"; run the same command again to search the others")
 	}
 	return nil

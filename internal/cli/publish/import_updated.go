@@ -185,6 +185,7 @@ func (u *updated) print(a *app.App, im *importing, r *update.Result) {
 	if u.Known == 0 && r.HasNewRows() && u.Missing == 0 && len(r.Notes) == 0 {
 		a.Say("No published record comes from this file.")
 	}
+	printStillPublic(a, r)
 	if u.isDiscreet {
 		printMissingRecords(a, r)
 		printNoteCounts(a, r.Notes)

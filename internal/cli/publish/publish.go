@@ -73,14 +73,18 @@ type Publisher struct {
 	hasShownChanges bool
 	hasNotedLost    bool
 	hasBegun        bool // a plan's cards may be written, and some of it signed
-	hasSent         bool // all of a plan is in the log
-	warned          []string
+	// awaitsLater is set by erase, which waits for the witnesses after its last search.
+	awaitsLater bool
+	warned      []string
 
 	client *client.Client
 	key    *signingkey.Key
 	ws     shorthand.Workspace
 	home   office.Folder // the workspace's
 }
+
+// defaultWait is how long a command waits for the witnesses, and an erasure for the backup.
+const defaultWait = time.Minute
 
 // Flags adds the flags of publish to cmd.
 func (p *Publisher) Flags(cmd *cobra.Command) {
@@ -90,7 +94,7 @@ func (p *Publisher) Flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&p.allowSecrets, "allow-secrets", false, "publish links that hold a password or an access token")
 	p.flagAllowErased(cmd)
 	cmd.Flags().BoolVar(&p.final, "final", false, "wait until the witnesses have signed, and put that into the receipts")
-	cmd.Flags().DurationVar(&p.wait, "wait", time.Minute, "how long to wait for the witnesses")
+	cmd.Flags().DurationVar(&p.wait, "wait", defaultWait, "how long to wait for the witnesses")
 }
 
 func (p *Publisher) flagAllowErased(cmd *cobra.Command) {
@@ -224,12 +228,11 @@ func (p *Publisher) Publish(ctx context.Context, a *app.App, sources ...*office.
 	if err != nil {
 		return stopped(a, plan, printRefusal(a, receipts, office.AdviseTrust(err)))
 	}
-	p.hasSent = true
 	printReceipts(a, plan, receipts)
 	if plan.Rows != nil {
 		p.removeReview(a, reviewNameOf(plan))
 	}
-	if p.final {
+	if p.final && !p.awaitsLater {
 		if err := p.awaitWitnesses(ctx, a, receipts.Files); err != nil {
 			return err
 		}

@@ -348,7 +348,7 @@ func (r *row) recipients() {
 	r.note(last, path, why)
 	r.problem(last, why)
 	r.attach(r.use, r.use.Nickname()+"-recipients.txt", "text/plain",
-		fmt.Sprintf("All %d organisations with access", len(names)), []byte(strings.Join(names, "\n")+"\n"))
+		fmt.Sprint("All ", len(names), recipientsTitle), []byte(strings.Join(names, "\n")+"\n"))
 }
 
 // assessmentKinds has the kinds by the words for them in a column's head.

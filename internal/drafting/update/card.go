@@ -37,6 +37,8 @@ type Card struct {
 	HasHadMargin bool `json:"margin,omitempty"`
 	// NeedsReview says that release 0.9.0 had doubts about some rows, which nobody has read since.
 	NeedsReview bool `json:"review,omitempty"`
+	// Former has the columns that the table has published, and no longer does in that way.
+	Former []former `json:"former,omitempty"`
 	// Kept has the keys of the missing rows whose records somebody has kept.
 	Kept []string `json:"kept,omitempty"`
 	// Runs has the keys of the runs of which some drafts are not signed yet.
@@ -228,6 +230,7 @@ func (k *Card) Erase(subjects []string, hasWords func(text string) bool) {
 		}
 	}
 
+	k.Former = slices.DeleteFunc(slices.Clone(k.Former), func(f former) bool { return hasWords(f.Head) || hasWords(f.Label) })
 	k.Decisions.erase(hasWords)
 	if k.Offered != nil {
 		k.Offered.erase(hasWords)

@@ -208,10 +208,11 @@ func (c *comparison) index() {
 		x, y := a.Statement.Subject, b.Statement.Subject
 		return cmp.Or(count(b.Stands())-count(a.Stands()), cmp.Compare(x.Kind, y.Kind), cmp.Compare(x.Number, y.Number))
 	})
+	isOfColumn := takenBack(c.log.Cards)
 	for i := range c.log.Records {
 		r := &c.log.Records[i]
 		c.bySubject[r.Key()], c.nicknames[r.Body.GetNickname()] = r, true
-		if n := r.Body.GetNotice(); n.GetErasure() != nil {
+		if n := r.Body.GetNotice(); n.GetErasure() != nil && !isOfColumn[noticeMark(n)] {
 			for _, name := range n.GetAbout() {
 				c.erasures[name]++
 			}

@@ -190,6 +190,7 @@ func (r *Run) OnlyNoes() *Card {
 	if !isNarrower && isAsRead && noesOf([]*Card{next}) == noesOf([]*Card{r.Read}) {
 		return nil
 	}
+	next.rememberUses(r.Read)
 	r.noteOnlyNoes(next)
 	return next
 }
@@ -279,6 +280,7 @@ func (r *Run) Apply(old *Card, drafts []*draft.Draft, files declaration.Getter, 
 		next.Unseen = slices.Compact(slices.Sorted(slices.Values(append(unseen, next.Unseen...))))
 	}
 	next.offer(old, append(underway, added...))
+	next.rememberUses(old)
 	return next, nil
 }
 

@@ -1,6 +1,7 @@
 package stopfile
 
 import (
+	"bytes"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -50,6 +51,25 @@ func (f File) read() (*stoplist.List, []byte, error) {
 		err = fmt.Errorf("reading the stop list %s: %w", f.Path, err)
 	}
 	return l, content, err
+}
+
+// Digests returns a function that gives the digest of what the file holds now, or "" if it can't be read. It
+// parses the file only when that has changed, and is not safe for concurrent use.
+func (f File) Digests() func() string {
+	var parsed []byte
+	digest := stoplist.New(f.City).Digest()
+	return func() string {
+		content, err := userfile.Read(f.Path, stoplist.MaxBytes)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return ""
+		}
+		if !bytes.Equal(content, parsed) {
+			list, _ := stoplist.Parse(f.City, content) // The tray answers with the same part of a damaged list.
+			parsed = content
+			digest = list.Digest()
+		}
+		return digest
+	}
 }
 
 // Merge adds the entries that the file lacks. A damaged file stays damaged.

@@ -1,18 +1,15 @@
 package erasure
 
 import (
-	"crypto/sha256"
-	"encoding/json"
+	"bytes"
+	"encoding/json/jsontext"
 	"fmt"
-	"strconv"
-	"strings"
-	"unicode"
+	"regexp"
 	"unicode/utf8"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
-	"github.com/cityproof/cityproof/internal/ground/lazy"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // attachedFiles looks for a name in attached files. It reads each once, because most revisions keep their files.
@@ -22,22 +19,21 @@ type attachedFiles struct {
 	read   map[string]attachedFile // by hash
 }
 
+// attachedFile is what a search has found in one file.
 type attachedFile struct {
-	// text is empty unless the file has the name, or is a text with a part of it.
-	text   string
-	isText bool
-	err    error
+	// texts has those with the name or a part of it.
+	texts []string
+	// content is nil unless the file has the name, and is a text in UTF-8.
+	content []byte
+	isRead  bool
+	err     error
 }
 
-// with returns the texts of a body's files that have the name or a part of it, by their hashes. A file in parts goes by
+// with returns the files of a body that have the name or a part of it, by their hashes. A file in parts goes by
 // the hash of the whole. unread has the titles of the documents and pictures that no earlier call has met.
-func (f *attachedFiles) with(body *declarationv1.Body) (texts map[string]string, unread []string, _ error) {
-	texts = map[string]string{}
-	for _, a := range declaration.Attachments(declaration.Joined(body)) {
-		if len(a.GetSha256()) != sha256.Size || a.GetSize() == 0 { // It is only a link.
-			continue
-		}
-
+func (f *attachedFiles) with(body *declarationv1.Body) (found map[string]attachedFile, unread []string, _ error) {
+	found = map[string]attachedFile{}
+	for _, a := range declaration.Files(body) {
 		file, isKnown := f.read[string(a.GetSha256())]
 		if !isKnown {
 			file = f.search(body, a)
@@ -46,52 +42,60 @@ func (f *attachedFiles) with(body *declarationv1.Body) (texts map[string]string,
 
 		switch {
 		case file.err != nil:
-			return texts, unread, fmt.Errorf("reading its file %q: %w", a.GetTitle(), file.err)
-		case file.text != "":
-			texts[string(a.GetSha256())] = file.text
-		case !file.isText && !isKnown:
+			return found, unread, fmt.Errorf("reading its file %q: %w", a.GetTitle(), file.err)
+		case file.texts != nil:
+			found[string(a.GetSha256())] = file
+		case !file.isRead && !isKnown:
 			unread = append(unread, a.GetTitle())
 		}
 	}
-	return texts, unread, nil
+	return found, unread, nil
 }
 
-func (f *attachedFiles) search(body *declarationv1.Body, whole *declarationv1.Attachment) attachedFile {
-	parts := declaration.Parts(body, whole.GetSha256())
-	if parts == nil {
-		parts = []*declarationv1.Attachment{whole}
+func (f *attachedFiles) search(body *declarationv1.Body, a *declarationv1.Attachment) (file attachedFile) {
+	content, err := f.get.Content(body, a)
+	if err != nil {
+		return attachedFile{err: err}
 	}
-	var content []byte
-	for _, part := range parts {
-		data, err := f.get([sha256.Size]byte(part.GetSha256()))
-		if err != nil {
-			return attachedFile{err: err}
+
+	hasName := false
+	file.isRead = table.Texts(content, func(text string) {
+		isWhole := f.sought.whole.MatchString(text)
+		if isWhole || f.sought.placesIn(text) != nil {
+			file.texts = append(file.texts, text)
 		}
-		content = append(content, data...)
-	}
-
-	text, isText := string(content), false
-	if json.Valid(content) {
-		text, isText = withPlainLetters(text), true
-	} else if decoded, ok := stoplist.Text(content); ok && (strings.HasPrefix(whole.GetMediaType(), "text/") || utf8.Valid(content)) {
-		text, isText = decoded, !strings.HasPrefix(decoded, "%PDF")
-	}
-
-	if f.sought.whole.MatchString(text) || isText && f.sought.placesIn(text) != nil {
-		return attachedFile{text: text, isText: isText}
-	}
-	return attachedFile{isText: isText}
-}
-
-var jsonEscape = lazy.Regexp(`\\(?:u[0-9a-fA-F]{4}|.)`)
-
-// withPlainLetters writes out the letters that JSON has as escapes, as many programs write all but ASCII.
-func withPlainLetters(text string) string {
-	return jsonEscape.ReplaceAllStringFunc(text, func(escape string) string {
-		code, err := strconv.ParseInt(strings.TrimPrefix(escape, `\u`), 16, 32)
-		if letter := rune(code); err == nil && (unicode.In(letter, unicode.L, unicode.M) || letter == '\'') {
-			return string(letter)
-		}
-		return escape
+		hasName = hasName || isWhole
 	})
+
+	isUTF8 := utf8.Valid(content) && bytes.IndexByte(content, 0) < 0 // A workbook and UTF-16 have zeros.
+	if hasName && isUTF8 {
+		file.content = content
+	}
+	return file
+}
+
+func textsIn(files map[string]attachedFile) (texts []string) {
+	for _, file := range files {
+		texts = append(texts, file.texts...)
+	}
+	return texts
+}
+
+// textWithout returns a text in UTF-8 without a phrase, and how often that stood there. Of JSON it changes only the strings.
+func textWithout(content []byte, phrase *regexp.Regexp) (rest []byte, count int) {
+	done := 0
+	isJSON := table.JSONStrings(content, func(value string, from, to int) {
+		value, n, _ := withoutPhrase(value, phrase)
+		if n > 0 {
+			rest, _ = jsontext.AppendQuote(append(rest, content[done:from]...), value) // The decoder has checked its UTF-8.
+			done = to
+			count += n
+		}
+	})
+	if isJSON {
+		return append(rest, content[done:]...), count
+	}
+
+	text, count, _ := withoutPhrase(string(content), phrase)
+	return []byte(text), count
 }

@@ -3,7 +3,6 @@ package erasure
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/cityproof/cityproof/internal/answers/finding"
@@ -11,6 +10,7 @@ import (
 	"github.com/cityproof/cityproof/internal/answers/rulebook"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/drafting/pairing"
+	"github.com/cityproof/cityproof/internal/drafting/update"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
 )
@@ -35,7 +35,7 @@ type Marks func(city string, read func(context.Context, *index.View, []rulebook.
 
 // Found is what an order about a record may concern.
 type Found struct {
-	// Named is the revision that the query names.
+	// Named is the revision that the query names. It is nil for a column.
 	Named *Revision
 	// Revisions has every revision of that record and of those that have ever had the words, of their data uses, of
 	// the notices of change about all these, and of whatever quotes a chosen one.
@@ -47,17 +47,25 @@ type Found struct {
 	Reissued []*Revision
 	// Quotes has those that repeat a part of a chosen one, and are not chosen.
 	Quotes []Quote
+	// Staying has the values that an order about a column leaves in its field.
+	Staying []Staying
 	// Book has the rules of the revisions' duties. It is nil unless they are known.
 	Book     *rulebook.Book
 	Warnings Warnings
 
-	words string
-	name  name
+	words  string
+	name   name
+	column *update.Column // nil unless the query is about one
+
+	// These are only read for a query without words: the city's public revisions, and the files of the chosen ones by hash.
+	city     []publication.Published
+	contents map[string][]byte
 }
 
 // search is one call of Find.
 type search struct {
 	*Found
+	cityID string
 	query  Query
 	log    client.Records
 	quotes quotes
@@ -77,21 +85,15 @@ type search struct {
 
 // Find searches a city's log. It fails only if the named revision can't be read.
 func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
-	log := recordsFor(ctx, node, q)
+	log := recordsOf(ctx, node)
 	named, err := log.Link(ctx, q.Subject, q.Revision)
 	if err != nil {
 		return nil, err
 	}
 
-	s := &search{query: q, log: log, quotes: quotes{log: newHistories(ctx, node, log)}}
-	s.Found = &Found{Named: &Revision{Record: named, IsNamed: true}, words: fmt.Sprintf("%.5000s", q.Words)}
-	s.name = nameOf(s.words)
-	s.files = attachedFiles{sought: s.name, get: s.quotes.log.attachment, read: map[string]attachedFile{}}
-	s.groups = map[string]string{}
-	s.sources = map[string]string{}
-	s.nicknames = map[string]bool{}
-
-	s.readNotices(ctx)
+	s := newSearch(ctx, node, log, q)
+	s.Named = &Revision{Record: named, IsNamed: true}
+	s.readCity(ctx)
 	if s.name.whole != nil {
 		s.findHolders(ctx)
 	}
@@ -104,23 +106,55 @@ func Find(ctx context.Context, node *client.Client, q Query) (*Found, error) {
 
 	s.addQuotes(s.quoting)
 	s.markPossibleQuotes()
-	if q.Marks != nil && s.Chosen != nil {
-		s.readDuties()
-	}
+	s.finish()
 	return s.Found, nil
 }
 
-// recordsFor reads the whole log if a query has words, which may stand in any revision. If that fails,
+func newSearch(ctx context.Context, node *client.Client, log client.Records, q Query) *search {
+	s := &search{cityID: node.Known().City, query: q, log: log, quotes: quotes{log: newHistories(ctx, node, log)}}
+	s.Found = &Found{words: fmt.Sprintf("%.5000s", q.Words), contents: map[string][]byte{}}
+	s.name = nameOf(s.words)
+	s.files = attachedFiles{sought: s.name, get: s.quotes.log.attachment, read: map[string]attachedFile{}}
+	s.groups = map[string]string{}
+	s.sources = map[string]string{}
+	s.nicknames = map[string]bool{}
+	return s
+}
+
+// recordsOf reads the whole log, because any revision may have the words, or keep a name public. If that fails,
 // the node is asked for each record, because what can't be read holds no order up.
-func recordsFor(ctx context.Context, node *client.Client, q Query) client.Records {
-	if q.Words == "" {
-		return node.Records(ctx)
-	}
+func recordsOf(ctx context.Context, node *client.Client) client.Records {
 	all, err := node.ReadAll(ctx, nil)
 	if err != nil {
 		return node
 	}
 	return all
+}
+
+// readCity reads the notices. Without words it also reads all that stays public, against which Plan holds the order's texts.
+func (s *search) readCity(ctx context.Context) {
+	s.readNotices(ctx)
+	if s.name.whole == nil {
+		s.city = slices.DeleteFunc(s.everyRevision(ctx), func(r publication.Published) bool { return s.ordered[string(r.Leaf[:])] != nil })
+	}
+}
+
+// finish reads what depends on the chosen revisions.
+func (s *search) finish() {
+	if s.query.Marks != nil && s.Chosen != nil {
+		s.readDuties()
+	}
+	if s.name.whole != nil {
+		return
+	}
+
+	for _, r := range s.Chosen {
+		for _, file := range declaration.Files(r.Body) {
+			if sum := string(file.GetSha256()); s.contents[sum] == nil {
+				s.contents[sum], _ = s.files.get.Content(r.Body, file) // What can't be read holds no order up.
+			}
+		}
+	}
 }
 
 // newest returns the newest revision of each record of a kind, or of every kind for "". With an error it returns those before it.
@@ -203,7 +237,7 @@ func (s *search) findHolders(ctx context.Context) {
 			s.Warnings = append(s.Warnings, Warning{Kind: FileUnsearched, Where: r.Key() + ": " + title})
 		}
 		hasID := s.sources[r.Body.GetSourceId()] != "" || s.nicknames[r.Body.GetNickname()] || s.digestsIn(r.Body) != nil
-		if hasID || hasWords[i] || slices.ContainsFunc(slices.Collect(maps.Values(files)), s.name.whole.MatchString) {
+		if hasID || hasWords[i] || slices.ContainsFunc(textsIn(files), s.name.whole.MatchString) {
 			s.holders = append(s.holders, r)
 		}
 	}
@@ -251,13 +285,13 @@ func (s *search) revisionsOf(ctx context.Context, subject string) (all []*Revisi
 	s.Warnings.noteFailure(RevisionsUnsearched, err)
 	for i, rec := range history {
 		r := &Revision{Record: rec}
-		if rec.Hash == s.Named.Hash {
+		if s.Named != nil && rec.Hash == s.Named.Hash {
 			r = s.Named
 		}
 		r.IsLive = i == len(history)-1 && rec.Statement.Operation != declaration.Withdraw
 		all = append(all, r)
 	}
-	if subject == s.subjects[0] && !slices.Contains(all, s.Named) {
+	if s.Named != nil && subject == s.subjects[0] && !slices.Contains(all, s.Named) {
 		// Without the history, a query for the newest revision still tells that the record would be lost.
 		s.Named.IsLive = err != nil && s.query.Revision == 0 && s.Named.Statement.Operation != declaration.Withdraw
 		all = append(all, s.Named)
@@ -270,10 +304,7 @@ func (s *search) revisionsOf(ctx context.Context, subject string) (all []*Revisi
 func (s *search) add(ctx context.Context, r *Revision) {
 	r.Group = s.groups[r.Statement.Subject.String()]
 	r.IsOwn = r.Group == s.subjects[0]
-	r.Ordered = s.ordered[string(r.Hash[:])]
-	if r.Ordered == nil && r.ErasedBy != nil {
-		r.Ordered = r.ErasedBy.Statement
-	}
+	s.noteOrder(r)
 	if s.name.whole != nil && isSearched(r.Body) {
 		r.newSource = s.sources[r.Body.GetSourceId()]
 		r.hasWordsInNickname = s.nicknames[r.Body.GetNickname()] || s.hasWholeWords(r.Body.GetNickname())
@@ -310,6 +341,13 @@ func (s *search) add(ctx context.Context, r *Revision) {
 		} else {
 			s.others = append(s.others, q.statement.Subject.String())
 		}
+	}
+}
+
+func (s *search) noteOrder(r *Revision) {
+	r.Ordered = s.ordered[string(r.Hash[:])]
+	if r.Ordered == nil && r.ErasedBy != nil {
+		r.Ordered = r.ErasedBy.Statement
 	}
 }
 
@@ -372,7 +410,7 @@ func (s *search) readDuties() {
 	}
 
 	var duties [][]string
-	book, err := s.query.Marks(s.Named.Statement.City, func(ctx context.Context, v *index.View, marks []rulebook.Mark) (err error) {
+	book, err := s.query.Marks(s.cityID, func(ctx context.Context, v *index.View, marks []rulebook.Mark) (err error) {
 		duties, err = finding.Evidenced(ctx, v, marks, records)
 		return err
 	})

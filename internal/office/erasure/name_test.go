@@ -52,7 +52,7 @@ func TestNoTextOfAnOrderRepeatsTheName(t *testing.T) {
 			set(&order)
 			_, err := Plan(found, order, time.Now())
 			got, isRefused := errors.AsType[*RepeatError](err)
-			if tc.repeated == "" && err != nil || tc.repeated != "" && (!isRefused || *got != RepeatError{field, tc.repeated}) {
+			if tc.repeated == "" && err != nil || tc.repeated != "" && (!isRefused || *got != RepeatError{Field: field, Words: tc.repeated}) {
 				t.Errorf("Plan() without %q and with the %s %q = %v, want %q repeated", tc.words, field, tc.text, err, tc.repeated)
 			}
 		}

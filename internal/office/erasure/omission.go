@@ -1,16 +1,12 @@
 package erasure
 
 import (
-	"cmp"
-	"crypto/sha256"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protopath"
@@ -21,6 +17,7 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/importer"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/table"
 )
 
 // Omission is the amendment that keeps a record without some words, when its newest revision is erased. Publish both in
@@ -31,42 +28,34 @@ type Omission struct {
 	Texts []string // that had the words, as they will read
 	// Longer are the words that stay, although the omitted ones are a part of them: January for Jan.
 	Longer []string
+	// TakenOff has the links, mail addresses and titles of files that the record loses, because they can't hold the mark.
+	TakenOff []string
+
+	columns []string // see Proposal.Columns
 }
 
 // ErrNoSuchWords means that none of a record's texts has the words to omit.
 var ErrNoSuchWords = errors.New("none of its texts has these words")
 
-// textsOf returns every string in a body.
 func textsOf(body *declarationv1.Body) (texts []string) {
-	_ = protorange.Range(body.ProtoReflect(), func(path protopath.Values) error { // It has no error of its own.
-		if text, ok := path.Index(-1).Value.Interface().(string); ok {
-			texts = append(texts, text)
-		}
-		return nil
-	})
-	for _, c := range declaration.Words(body) { // A long cell has several pieces, and a name may stand in two.
-		if len(c.Pieces()) > 1 {
-			texts = append(texts, c.Value)
-		}
+	for _, text := range declaration.Texts(body) {
+		texts = append(texts, text)
 	}
 	return texts
 }
 
 // omit returns the omission of some words from a record's newest revision, and from its attached texts and
 // tables, such as those that an import makes. Without words it replaces only the ids of a revision in Found.Reissued.
-func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error) {
+func omit(rec *Revision, words, contact string, now time.Time) (*Omission, error) {
 	s := rec.Statement
 	hasWords := strings.TrimSpace(words) != ""
 	if rec.Body == nil || !hasWords && !rec.HasWords {
 		return nil, ErrNoSuchWords
 	}
-	body := proto.CloneOf(rec.Body)
-	o := &Omission{Of: rec, Draft: &draft.Draft{Operation: declaration.Amend, Provenance: s.Provenance, Target: s.Subject.String(), Base: rec.Hash, Body: body}}
-	if s.Postdated(now) {
-		o.Draft.EffectiveOn = s.EffectiveOn
-	}
+	o := newOmission(rec, now)
+	body := o.Draft.Body
 	nickname := body.Nickname
-	body.Nickname, body.Nonce, body.Revealed = nil, nil, nil
+	body.Nickname = nil
 	if format, made, _ := strings.Cut(body.GetSourceId(), ":"); nickname != nil && made == *nickname && spells(made, words) {
 		body.SourceId = new(format + ":" + plainNickname(s)) // A list of places has no other id.
 	}
@@ -82,11 +71,15 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 	}
 	if hasWords {
 		phrase := phraseOf(words)
-		o.omitInCells(phrase)
-		if err := o.omitInTexts(phrase); err != nil {
+		if err := o.omitInFiles(phrase); err != nil {
 			return nil, err
 		}
-		if err := o.omitInFiles(phrase); err != nil {
+		body = o.Draft.Body
+		if err := o.takeOffAddresses(phrase, contact); err != nil {
+			return nil, err
+		}
+		o.omitInCells(phrase)
+		if err := o.omitInTexts(phrase); err != nil {
 			return nil, err
 		}
 	}
@@ -101,28 +94,46 @@ func omit(rec *Revision, words, reason string, now time.Time) (*Omission, error)
 	}
 	o.Texts = slices.Compact(slices.Sorted(slices.Values(o.Texts)))
 	o.Longer = slices.Compact(slices.Sorted(slices.Values(o.Longer)))
-	if o.Texts == nil && o.Longer != nil {
+	isChanged := o.Texts != nil || o.TakenOff != nil
+	if !isChanged && o.Longer != nil {
 		return nil, fmt.Errorf("%w, except as a part of: %s", ErrNoSuchWords, strings.Join(o.Longer, ", "))
 	}
-	if o.Texts == nil {
+	if !isChanged {
 		return nil, ErrNoSuchWords
 	}
 	body.Nickname = nickname
 	if hasDigest || rec.hasWordsInNickname || spells(body.GetNickname(), words) { // An import makes it of the name.
 		body.Nickname = new(plainNickname(s))
 	}
-	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}
 	return o, nil
+}
+
+// newOmission returns an amendment that says all that a revision does.
+func newOmission(rec *Revision, now time.Time) *Omission {
+	s, body := rec.Statement, proto.CloneOf(rec.Body)
+	body.Nonce = nil
+	body.Revealed = nil
+
+	d := &draft.Draft{Operation: declaration.Amend, Provenance: s.Provenance, Target: s.Subject.String(), Base: rec.Hash, Body: body}
+	if s.Postdated(now) {
+		d.EffectiveOn = s.EffectiveOn
+	}
+	return &Omission{Of: rec, Draft: d}
+}
+
+func (o *Omission) giveReason(reason string) {
+	body := o.Draft.Body
+	body.Reason = &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: body.Language, Value: &reason}}}
 }
 
 // remaining returns the texts of the amended record, and those of its files that may have a part of the name.
 func (o *Omission) remaining() []string {
 	texts := textsOf(o.Draft.Body)
 	for _, f := range o.Draft.Files {
-		texts = append(texts, string(f.Content))
+		table.Texts(f.Content, func(text string) { texts = append(texts, text) })
 	}
-	for _, a := range declaration.Attachments(o.Draft.Body) {
-		texts = append(texts, o.Of.files[string(a.GetSha256())])
+	for _, a := range declaration.Files(o.Draft.Body) {
+		texts = append(texts, o.Of.files[string(a.GetSha256())].texts...)
 	}
 	return texts
 }
@@ -142,6 +153,10 @@ func (o *Omission) omitInCells(phrase *regexp.Regexp) {
 	var pieces []*declarationv1.Cell
 	isChanged := false
 	for _, c := range declaration.Words(o.Draft.Body) {
+		if (name{whole: phrase}).isWholeIn(c.Head) {
+			o.columns = append(o.columns, c.Head)
+		}
+
 		var n int
 		c.Value, n, _ = withoutPhrase(c.Value, phrase) // omitInTexts notes the longer words.
 		if n > 0 {
@@ -157,15 +172,22 @@ func (o *Omission) omitInCells(phrase *regexp.Regexp) {
 func (o *Omission) omitInTexts(phrase *regexp.Regexp) error {
 	return protorange.Options{Stable: true}.Range(o.Draft.Body.ProtoReflect(), func(path protopath.Values) error {
 		last := path.Index(-1)
-		text, _ := last.Value.Interface().(string)
-		text, n, longer := withoutPhrase(text, phrase)
-		o.Longer = append(o.Longer, longer...)
-		if n == 0 {
+		text, isString := last.Value.Interface().(string)
+		if !isString {
 			return nil
 		}
 		field, above := last.Step.FieldDescriptor(), path.Index(-2)
 		if field == nil {
 			field = above.Step.FieldDescriptor()
+		}
+		if !declaration.IsText(field) {
+			return nil
+		}
+
+		text, n, longer := withoutPhrase(text, phrase)
+		o.Longer = append(o.Longer, longer...)
+		if n == 0 {
+			return nil
 		}
 		format := declaration.RulesOf(field).GetFormat()
 		if format != declarationv1.Format_FORMAT_UNSPECIFIED && format != declarationv1.Format_FORMAT_PROSE {
@@ -179,28 +201,4 @@ func (o *Omission) omitInTexts(phrase *regexp.Regexp) error {
 		}
 		return nil
 	}, nil)
-}
-
-func (o *Omission) omitInFiles(phrase *regexp.Regexp) error {
-	if o.Of.filesErr != nil {
-		return o.Of.filesErr
-	}
-	for _, f := range declaration.Attachments(o.Draft.Body) {
-		text := cmp.Or(o.Of.files[string(f.GetSha256())], o.Of.files[string(f.GetPart().GetSha256())])
-		rest, n, longer := withoutPhrase(text, phrase)
-		o.Longer = append(o.Longer, longer...)
-		if n == 0 {
-			continue
-		}
-		content := []byte(rest)
-		isText := strings.HasPrefix(f.GetMediaType(), "text/") && utf8.Valid(content) || json.Valid(content)
-		if !isText || f.Part != nil || len(content) > declaration.MaxAttachment {
-			return fmt.Errorf("the words also stand in its file %q, which can't be rewritten, so replace that first", f.GetTitle())
-		}
-		file := draft.File{Name: f.GetTitle(), SHA256: sha256.Sum256(content), Size: uint32(len(content)), Content: content} //nolint:gosec // checked above
-		f.Sha256, f.Size = file.SHA256[:], &file.Size
-		o.Draft.Files = append(o.Draft.Files, file)
-		o.Texts = append(o.Texts, fmt.Sprintf("%s: %d × %s", f.GetTitle(), n, declaration.Omitted))
-	}
-	return nil
 }

@@ -39,7 +39,7 @@ func TestOmitTakesOutWholeWordsAndNamesTheLongerOnes(t *testing.T) {
 		{"山田", "CCTV山田様宅", "CCTV[…]様宅", nil},
 		{"أحمد", "لأحمد", "ل[…]", nil},
 	} {
-		o, err := omit(listWithLabel(tc.text), tc.words, "A name.", time.Now())
+		o, err := omit(listWithLabel(tc.text), tc.words, "", time.Now())
 		if err != nil {
 			t.Errorf("omit(%q, %q) = %v", tc.text, tc.words, err)
 			continue
@@ -48,7 +48,7 @@ func TestOmitTakesOutWholeWordsAndNamesTheLongerOnes(t *testing.T) {
 			t.Errorf("omit(%q, %q) = %q beside %q, want %q beside %q", tc.text, tc.words, got, o.Longer, tc.want, tc.longer)
 		}
 	}
-	if _, err := omit(listWithLabel("January"), "Jan", "A name.", time.Now()); !errors.Is(err, ErrNoSuchWords) {
+	if _, err := omit(listWithLabel("January"), "Jan", "", time.Now()); !errors.Is(err, ErrNoSuchWords) {
 		t.Errorf("omit() of a word's part = %v, want ErrNoSuchWords", err)
 	}
 }
@@ -56,7 +56,7 @@ func TestOmitTakesOutWholeWordsAndNamesTheLongerOnes(t *testing.T) {
 func TestOmitLeavesTheNameInNoIDThatWasMadeOfIt(t *testing.T) {
 	r := listWithLabel("At Jan de Wit")
 	r.Body.Nickname, r.Body.SourceId = new("cameras-dewit"), new("table:cameras-dewit")
-	o, err := omit(r, "Jan de Wit", "A name.", time.Now())
+	o, err := omit(r, "Jan de Wit", "", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package erasure
 
 import (
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,14 +19,17 @@ import (
 func phraseOf(words string) *regexp.Regexp {
 	var pattern strings.Builder
 	for _, r := range norm.NFC.String(strings.Join(strings.Fields(words), " ")) {
+		letter := regexp.QuoteMeta(string(r))
 		switch alike := latinLetters()[baseLetter(r)]; {
 		case r == ' ' || r == '-':
-			pattern.WriteString(`(?:(?:[\s\pZ_+-]|%20|\\[nrt])+|\.)`)
+			letter = `(?:(?:[\s\pZ_+-]|%20|\\[nrt])+|\.)`
 		case alike != "":
-			pattern.WriteString("[" + alike + `]\p{Mn}*`)
-		default:
-			pattern.WriteString(regexp.QuoteMeta(string(r)))
+			letter = "[" + alike + `]\p{Mn}*`
 		}
+		if r >= utf8.RuneSelf { // A link has its bytes.
+			letter = "(?:" + letter + "|" + url.PathEscape(string(unicode.ToLower(r))) + "|" + url.PathEscape(string(unicode.ToUpper(r))) + ")"
+		}
+		pattern.WriteString(letter)
 	}
 	return regexp.MustCompile("(?i)" + pattern.String())
 }

@@ -10,9 +10,9 @@ import (
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/audit/absence"
 	"github.com/cityproof/cityproof/internal/audit/client"
+	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/stoplist"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -31,21 +31,26 @@ type Order struct {
 	Reason string
 	// Language is that of the reason. The default is English.
 	Language string
+	// Allows reports whether a word may stand in those texts, although only the erased ones have it. It may be nil,
+	// and counts only in an order without words.
+	Allows func(word string) bool
+	// Contact is the workspace's. See ErrNoContact.
+	Contact string
 	// Again allows a revision that is erased already. So does an emergency, which ends the mirrors' 14 days.
 	Again bool
 }
 
 // Proposal is what an order will do.
 type Proposal struct {
-	// Drafts has the amendments of the kept records, and then the notices. Publish them as one source.
+	// Drafts has the amendments of the kept records, and the notices. Publish them as one source.
 	Drafts []*draft.Draft
 	Kept   []*Omission
 	// Erased has the order's revisions, and then those of Found.Reissued.
 	Erased []*Revision
-	// Stops are the entries for the stop list, which that source must have. Tell her of them before she signs.
-	Stops []stoplist.Entry
-	// Words are those of the query, for office.Source.ErasedWords.
-	Words string
+	// Erases is for office.ErasureAct.Source. If it has Stops, tell her of them before she signs.
+	office.Erases
+	// Columns has the headers that have the words. The cells under them stay.
+	Columns []string
 	// Traces finds her files that will still have what goes.
 	Traces Traces
 	// Left has the revisions that stay public, although they have the words or quote a chosen one.
@@ -84,17 +89,6 @@ func (e *KeepError) Error() string { return e.Err.Error() }
 // Unwrap returns the causes.
 func (e *KeepError) Unwrap() error { return e.Err }
 
-// RepeatError says that a text of the order has the words that are to go, or a part of them. A notice
-// of erasure can never be erased.
-type RepeatError struct {
-	Field string // "reason", "authority" or "citation"
-	Words string // as that text has them
-}
-
-func (e *RepeatError) Error() string {
-	return fmt.Sprintf("the %s repeats %q, and a notice of erasure stays public for ever", e.Field, e.Words)
-}
-
 // Keepable returns those of some revisions whose records would be lost with them. A notice of change
 // that only quotes other words goes as a whole.
 func Keepable(revisions []*Revision) []*Revision {
@@ -121,48 +115,76 @@ func Plan(found *Found, o Order, now time.Time) (*Proposal, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Proposal{Kept: kept, Erased: o.Erase, Words: found.words, Traces: traces, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
-	for _, k := range kept {
-		p.Drafts = append(p.Drafts, k.Draft)
-		p.Warnings.noteParts(k.Of, found.name, k.remaining())
+	if found.name.whole == nil {
+		if err := o.checkGuessedNames(found, kept); err != nil {
+			return nil, err
+		}
+	}
+
+	p := &Proposal{Kept: kept, Erased: o.Erase, Traces: traces, IsUrgent: declaration.IsUrgent(o.erasure()), Warnings: slices.Clone(found.Warnings)}
+	p.Erases = office.Erases{Column: found.column}
+	if found.column == nil { // On the stop list, a cell such as "Yes" would stop everything.
+		p.Stops = stopsOf(found, o)
+	}
+	p.addDrafts(found, o)
+	p.noteLeft(found)
+	return p, nil
+}
+
+// addDrafts fills in the drafts, and what they cost.
+func (p *Proposal) addDrafts(found *Found, o Order) {
+	var quotes, amendments, notices []*draft.Draft
+	for _, k := range p.Kept {
+		k.giveReason(o.Reason)
+		amendments = append(amendments, k.Draft)
+		p.Columns = append(p.Columns, k.columns...)
+		if found.name.whole != nil {
+			p.Warnings.noteParts(k.Of, found.name, k.remaining())
+		}
 	}
 	for _, r := range o.Erase {
-		p.Drafts = append(p.Drafts, o.notice(r.Record))
+		if found.column != nil && r.withoutColumn == nil { // See FindColumn.
+			quotes = append(quotes, o.notice(r.Record))
+		} else {
+			notices = append(notices, o.notice(r.Record))
+		}
 		p.Duties = append(p.Duties, r.Duties...)
 		p.HidesSystem = p.HidesSystem || absence.Entry{Statement: r.Statement}.MayBeSystem()
 	}
-	p.Stops = stopsOf(found, o)
-	slices.Sort(p.Duties)
-	p.Duties = slices.Compact(p.Duties)
+
+	p.Drafts = slices.Concat(quotes, amendments, notices)
+	p.Duties = slices.Compact(slices.Sorted(slices.Values(p.Duties)))
+	p.Columns = slices.Compact(slices.Sorted(slices.Values(p.Columns)))
+}
+
+// noteLeft fills in what stays public.
+func (p *Proposal) noteLeft(found *Found) {
+	isErased := map[*Revision]bool{}
+	for _, r := range p.Erased {
+		isErased[r] = true
+	}
 	for _, r := range found.Revisions {
 		isQuote := slices.ContainsFunc(found.Quotes, func(q Quote) bool { return q.Revision == r })
-		if !r.IsPublic() || slices.Contains(o.Erase, r) {
+		if !r.IsPublic() || isErased[r] {
 			continue
 		}
 		if r.HasWords || isQuote {
 			p.Left = append(p.Left, r)
 		}
-		if !r.HasWholeWords && isSearched(r.Body) {
+		if found.name.whole != nil && !r.HasWholeWords && isSearched(r.Body) {
 			p.Warnings.noteParts(r, found.name, r.texts())
 		}
 	}
-	return p, nil
-}
-
-// checkTexts returns a *RepeatError if the notice would publish a name or a part of it.
-func (o Order) checkTexts(sought name) error {
-	for _, t := range []struct{ field, text string }{{"reason", o.Reason}, {"authority", o.Authority}, {"citation", o.Citation}} {
-		if at := sought.placesIn(t.text); at != nil {
-			return &RepeatError{Field: t.field, Words: t.text[at[0][0]:at[0][1]]}
-		}
-	}
-	return nil
 }
 
 func omissions(o Order, sought string, now time.Time) (kept []*Omission, _ error) {
 	failed := &KeepError{}
 	for _, r := range o.Keep {
-		omission, err := omit(r, sought, o.Reason, now)
+		if r.withoutColumn != nil {
+			kept = append(kept, r.withoutColumn)
+			continue
+		}
+		omission, err := omit(r, sought, o.Contact, now)
 		if err != nil {
 			failed.Revisions = append(failed.Revisions, r)
 			failed.Err = errors.Join(failed.Err, fmt.Errorf("%s: %w", r.Statement.Subject, err))

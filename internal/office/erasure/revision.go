@@ -2,7 +2,6 @@ package erasure
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
@@ -43,9 +42,10 @@ type Revision struct {
 	// quotedDigests are those of such ids that it quotes, as a notice of change does.
 	quotedDigests []string
 
-	files    map[string]string // see attachedFiles.with
-	filesErr error
-	going    *going // nil unless the query has chosen it
+	files         map[string]attachedFile // see attachedFiles.with
+	filesErr      error
+	withoutColumn *Omission // nil unless it has the query's column
+	going         *going    // nil unless the query has chosen it
 }
 
 // ID returns a name such as dep/1@2.
@@ -71,7 +71,7 @@ func (r *Revision) lookFor(files *attachedFiles) {
 }
 
 // texts returns those of its body, and the files that lookFor has kept.
-func (r *Revision) texts() []string { return slices.AppendSeq(textsOf(r.Body), maps.Values(r.files)) }
+func (r *Revision) texts() []string { return append(textsOf(r.Body), textsIn(r.files)...) }
 
 // isSearched reports whether words are looked for in a body. A notice of erasure can't be erased.
 func isSearched(body *declarationv1.Body) bool {

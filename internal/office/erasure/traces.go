@@ -56,6 +56,24 @@ func tracesOf(found *Found, o Order) (t Traces) {
 	return t
 }
 
+// Join adds the traces of a further order.
+func (t *Traces) Join(other Traces) {
+	t.Phrases = append(t.Phrases, other.Phrases...)
+	t.Bodies = append(t.Bodies, other.Bodies...)
+}
+
+// Add adds the words of a search, and the revisions that an act has erased in any of its runs.
+func (t *Traces) Add(found *Found, act *office.Begun) {
+	if found.name.whole != nil {
+		t.Phrases = []string{found.words}
+	}
+	for _, r := range found.Revisions {
+		if r.Ordered != nil && act.HasNotice(r.Ordered.Subject) {
+			t.Bodies = append(t.Bodies, r.Statement.BodySHA256)
+		}
+	}
+}
+
 // TracesOfBatch returns those of a colleague's order, whose words only the folder's stop list knows.
 func TracesOfBatch(b *office.Batch, in workspace.Folder) (t Traces) {
 	for _, r := range b.Records {
@@ -159,11 +177,14 @@ func (s *fileSearch) inFile(content []byte) bool {
 	if json.Unmarshal(content, &pending) == nil && slices.ContainsFunc(pending.Records, func(r struct{ Body []byte }) bool { return s.inBody(r.Body) }) {
 		return true
 	}
-	if archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content))); err == nil {
-		return slices.ContainsFunc(archive.File, s.inZipped)
+
+	has := false
+	isRead := table.Texts(content, func(text string) { has = has || s.inText(text) })
+	if has || isRead {
+		return has
 	}
-	text, isText := stoplist.Text(content)
-	return isText && s.inText(text)
+	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	return err == nil && slices.ContainsFunc(archive.File, s.inZipped)
 }
 
 func (s *fileSearch) inBody(body []byte) bool {
@@ -171,8 +192,8 @@ func (s *fileSearch) inBody(body []byte) bool {
 }
 
 var (
-	// textEnd matches the tags that end a cell or a paragraph. Other tags may stand inside a word.
-	textEnd = lazy.Regexp(`</(?:si|c|w:p|text:p)>|<text:s/>`)
+	// textEnd matches the tags that end a paragraph of a document. Other tags may stand inside a word.
+	textEnd = lazy.Regexp(`</(?:w:p|text:p)>|<text:s/>`)
 	tag     = lazy.Regexp(`<[^>]*>`)
 )
 
@@ -184,11 +205,15 @@ func (s *fileSearch) inZipped(f *zip.File) bool {
 	defer func() { _ = r.Close() }()                            // only read
 	content, _ := io.ReadAll(io.LimitReader(r, table.MaxBytes)) // What can be read is searched.
 	s.read += len(content)
-	text, isText := stoplist.Text(content)
-	if strings.HasPrefix(text, "<") {
-		text = html.UnescapeString(tag.ReplaceAllString(textEnd.ReplaceAllString(text, " "), ""))
-	}
-	return isText && s.inText(text)
+
+	has := false
+	table.Texts(content, func(text string) {
+		if strings.HasPrefix(text, "<") {
+			text = html.UnescapeString(tag.ReplaceAllString(textEnd.ReplaceAllString(text, " "), ""))
+		}
+		has = has || s.inText(text)
+	})
+	return has
 }
 
 // unescaped undoes the escapes of JSON that may stand between words.

@@ -43,3 +43,25 @@ func Name(body *declarationv1.Body) *declarationv1.LocalizedText {
 func NormalName(name string) string {
 	return strings.ToLower(strings.Join(strings.Fields(name), " "))
 }
+
+// KeepValues removes the values of a message's own fields, and the items of its lists, for which keeps is false.
+// It asks about them in the order of the fields.
+func KeepValues(m protoreflect.Message, keeps func(protoreflect.FieldDescriptor, protoreflect.Value) bool) {
+	fields := m.Descriptor().Fields()
+	for i := range fields.Len() {
+		switch field := fields.Get(i); {
+		case !m.Has(field):
+		case field.IsList():
+			list, kept := m.Mutable(field).List(), 0
+			for j := range list.Len() {
+				if item := list.Get(j); keeps(field, item) {
+					list.Set(kept, item)
+					kept++
+				}
+			}
+			list.Truncate(kept)
+		case !keeps(field, m.Get(field)):
+			m.Clear(field)
+		}
+	}
+}

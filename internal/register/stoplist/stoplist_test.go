@@ -10,8 +10,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 )
 
 const city = "nl-kanaalstad"
@@ -91,7 +89,7 @@ func TestFilesAreReadAsTheirKind(t *testing.T) {
 		{"text/plain", "https://example.org/Berta%20Quill", 1},
 		{"image/png", "\x00Berta Quill", 0},
 	} {
-		found := listOf("Berta Quill", "52").Scanner().InFile(&declarationv1.Attachment{MediaType: &c.mediaType}, []byte(c.content))
+		found := listOf("Berta Quill", "52").Scanner().InFile(c.mediaType, []byte(c.content))
 		if len(found) != c.want {
 			t.Errorf("InFile(%s, %q) = %v, want %d", c.mediaType, c.content, found, c.want)
 		}

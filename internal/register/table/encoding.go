@@ -36,13 +36,15 @@ var (
 	utf8Charset = &charset{name: "utf-8", codec: unicode.UTF8, mark: utf8Mark}
 	utf16LE     = &charset{name: "utf-16", codec: unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM), mark: "\xff\xfe"}
 	utf16BE     = &charset{name: "utf-16be", codec: unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM), mark: "\xfe\xff"}
+	utf32LE     = &charset{name: "utf-32", codec: utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), mark: "\xff\xfe\x00\x00"}
+	utf32BE     = &charset{name: "utf-32be", codec: utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM), mark: "\x00\x00\xfe\xff"}
 )
 
 // unicodeForms has UTF-32 before UTF-16, whose mark is the beginning of the other's.
 var unicodeForms = []*charset{
 	utf8Charset,
-	{name: "utf-32", codec: utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM), mark: "\xff\xfe\x00\x00"},
-	{name: "utf-32be", codec: utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM), mark: "\x00\x00\xfe\xff"},
+	utf32LE,
+	utf32BE,
 	utf16LE,
 	utf16BE,
 }

@@ -35,6 +35,7 @@ const (
 	xlsMergeCells  = 0x0e5
 	xlsSST         = 0x0fc
 	xlsLabelSST    = 0x0fd
+	xlsTextObject  = 0x1b6
 	xlsHLink       = 0x1b8
 	xlsNumber      = 0x203
 	xlsLabel       = 0x204
@@ -63,6 +64,15 @@ func (r *rationed) ReadAt(p []byte, at int64) (int, error) {
 
 // readCompound reads the workbook in one of Microsoft's older files, and names the others.
 func readCompound(data []byte, opt Options) (*Table, error) {
+	stream, err := workbookStream(data)
+	if err != nil {
+		return nil, err
+	}
+	return readXLS(stream, opt)
+}
+
+// workbookStream returns the records of the workbook in such a file.
+func workbookStream(data []byte) ([]byte, error) {
 	// The cost of mscfb grows with the square of a directory's depth, and of the size of one read.
 	const directory, step = 512 << 10, 32 << 10
 	file := &rationed{bytes.NewReader(data), directory}
@@ -84,7 +94,7 @@ func readCompound(data []byte, opt Options) (*Table, error) {
 			return nil, errXLS
 		}
 	}
-	return readXLS(stream, opt)
+	return stream, nil
 }
 
 // An xlsReader reads the records of Excel 5 to 2003 (BIFF5 and BIFF8).
@@ -101,6 +111,7 @@ type xlsReader struct {
 	formats             map[int]numberFormat
 	styles              []int // the format of each
 	shared              []string
+	notes               []string // the texts of comments and of boxes
 	sheets              []*sheet
 	offsets             []int // of each sheet in stream
 
@@ -113,15 +124,21 @@ type xlsCell struct {
 }
 
 func readXLS(stream []byte, opt Options) (*Table, error) {
+	r := readXLSSheets(stream)
+	if r.err != nil {
+		return nil, r.err
+	}
+	return fromSheets("xls", r.sheets, &r.packer, opt)
+}
+
+// readXLSSheets returns the reader, with the sheets or an error.
+func readXLSSheets(stream []byte) *xlsReader {
 	r := &xlsReader{stream: stream, room: len(stream), formats: map[int]numberFormat{}}
 	r.walk(0, r.global)
 	for i := 0; i < len(r.sheets) && r.err == nil; i++ {
 		r.readSheet(r.sheets[i], r.offsets[i])
 	}
-	if r.err != nil {
-		return nil, r.err
-	}
-	return fromSheets("xls", r.sheets, &r.packer, opt)
+	return r
 }
 
 // next moves to the next record, and returns its kind.
@@ -262,6 +279,8 @@ func (r *xlsReader) readSheet(s *sheet, offset int) {
 		case xlsNote:
 			line := r.number(2) + 1
 			s.addComment(&r.packer, line, r.number(2))
+		case xlsTextObject:
+			r.readNote()
 		case xlsHLink:
 			const urlMoniker = "\xe0\xc9\xea\x79\xf9\xba\xce\x11\x8c\x82\x00\xaa\x00\x4b\xa9\x0b"
 			line, col := r.number(2)+1, r.skip(2).number(2)
@@ -286,6 +305,17 @@ func (r *xlsReader) readSheet(s *sheet, offset int) {
 			s.addAt(&r.packer, added, c.line, hidden[c.line])
 			added = c.line
 		}
+	}
+}
+
+// readNote reads the text of a comment or a box, which stands in the continuation of its record. A table does not
+// need it, so damage here is no error.
+func (r *xlsReader) readNote() {
+	note := *r
+	length := note.skip(10).number(2)
+	note.rest = nil
+	if note.isUnicode && length > 0 && note.more() {
+		r.notes = append(r.notes, note.text(length))
 	}
 }
 

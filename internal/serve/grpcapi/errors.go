@@ -58,6 +58,8 @@ func toStatus(err error, logger *slog.Logger) error {
 		return status.Error(codes.PermissionDenied, err.Error())
 	case errors.Is(err, ledger.ErrWaiting):
 		return detailed(codes.FailedPrecondition, err, &errdetails.ErrorInfo{Reason: ticket.ReasonWaiting, Domain: "cityproof"})
+	case errors.Is(err, ledger.ErrStopListChanged):
+		return detailed(codes.FailedPrecondition, err, &errdetails.ErrorInfo{Reason: ticket.ReasonStopList, Domain: "cityproof"})
 	case errors.As(err, &refused):
 		return detailed(codes.InvalidArgument, err, ruleFailure(refused.Results))
 	case errors.As(err, &void):

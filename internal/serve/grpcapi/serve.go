@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/peers/gossipnet"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/serve/crowd"
@@ -121,8 +122,9 @@ func Gateway(ctx context.Context, conn *grpc.ClientConn, city string) (http.Hand
 		runtime.WithMetadata(func(context.Context, *http.Request) metadata.MD {
 			return metadata.Pairs(CityKey, city)
 		}),
-		// Forward no request headers: the API uses none.
-		runtime.WithIncomingHeaderMatcher(func(string) (string, bool) { return "", false }),
+		runtime.WithIncomingHeaderMatcher(func(header string) (string, bool) { // The API uses no other.
+			return ticket.StopListKey, strings.EqualFold(header, ticket.StopListKey)
+		}),
 		runtime.WithOutgoingHeaderMatcher(func(string) (string, bool) { return "", false }),
 		runtime.WithErrorHandler(restError),
 		runtime.WithDisablePathLengthFallback(), // which honours X-HTTP-Method-Override

@@ -11,11 +11,13 @@ import (
 	"io"
 	"log/slog"
 	"slices"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc/metadata"
 
 	ledgerv1 "github.com/cityproof/cityproof/api/cityproof/ledger/v1"
+	"github.com/cityproof/cityproof/internal/alliance/ticket"
 	"github.com/cityproof/cityproof/internal/audit/client"
 	"github.com/cityproof/cityproof/internal/ledger"
 	"github.com/cityproof/cityproof/internal/ledger/logstore"
@@ -242,7 +244,7 @@ func (s *Server) publish(ctx context.Context, batch []ledger.Submission) (*ledge
 	}
 	start := s.opts.Now()
 	done := s.opts.Gate.Publishing()
-	out, err := m.Ledger.Publish(ctx, batch)
+	out, err := m.Ledger.PublishChecked(ctx, batch, strings.Join(metadata.ValueFromIncomingContext(ctx, ticket.StopListKey), ","))
 	done()
 	err = s.status(err)
 	s.opts.Observe(m.Ledger.Origin(), len(batch), s.opts.Now().Sub(start), err)

@@ -36,7 +36,7 @@ const (
 )
 
 // rowsVersion must go up when the same logs give other rows for a reason that formatNumber does not see.
-const rowsVersion = 33
+const rowsVersion = 34
 
 // formatNumber identifies what the rows depend on. A file with another number is rebuilt.
 func formatNumber(d Directory) int64 {

@@ -147,6 +147,14 @@ func (d *differ) replacedSite(at place, old, new *declarationv1.Site) {
 
 // list compares two lists. Their order means nothing. It pairs sites only for rules; see tellPlaces.
 func (d *differ) list(at place, fd protoreflect.FieldDescriptor, old, new []protoreflect.Value) {
+	if fd.Name() == "retention" && !d.asRuled {
+		slices.SortStableFunc(old, longestFirst)
+		slices.SortStableFunc(new, longestFirst)
+		if d.tellDevicePeriods(at, old, new) {
+			return
+		}
+	}
+
 	p := unequal(old, new)
 	d.codedWords(at, fd, p)
 	if fd.Name() == "sites" { // An id is surer than a label, which many poles may share.

@@ -31,6 +31,9 @@ func (c Change) sentence(l *words.Language, city, old, new words.Phrase) words.P
 			(t[0].Value == words.In(t[0].Lang).Text("import.kept") || words.In(t[0].Lang).IsKeptStandIn(t[0].Value)) {
 			item = l.Say("import.kept.named", "record", l.Quote(c.Name.Say(l)))
 		}
+		if c.isAboutSomeDevices() { // Its own name would repeat the period.
+			item = l.Say("change.period.some_devices", "record", l.Quote(c.Name.Say(l)))
+		}
 		a, _ := declaration.ParseDuration(c.Old.Code)
 		b, _ := declaration.ParseDuration(c.New.Code)
 		// Not every language can say "28 days instead of 7".
@@ -81,6 +84,8 @@ func (c Change) messageID(l *words.Language) string {
 		return "change.places." + last
 	case c.Stated && c.Topic != "access" && !c.New.IsZero():
 		return "change.any.stated"
+	case c.isAboutSomeDevices() && c.New.IsZero(): // They may have got one of the other periods.
+		return field + ".unsaid"
 	case c.Topic == TopicWording && last == "name":
 		return "change.any.renamed"
 	case c.Topic == TopicWording:

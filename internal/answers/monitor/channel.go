@@ -29,7 +29,7 @@ const Output = "output"
 func (f *Folder) queue(e watch.Event, channels []Channel) {
 	tries := map[string]int{}
 	for _, c := range channels {
-		if c.Name == Output || e.Kind != watch.State {
+		if e.Suits(c.IsProgram) && (c.Name == Output || e.Kind != watch.State) {
 			tries[c.Name] = 0
 		}
 	}

@@ -21,6 +21,8 @@ type Channel[T Item] struct {
 	Send func(context.Context, T) error
 	// IsChat says that people read it, and that its service limits the number of messages.
 	IsChat bool
+	// IsProgram says that a program reads it, by the keys of the item's JSON.
+	IsProgram bool
 	// OnlyUrgent leaves the other items for a later call, so that they hold up no alarm on another channel.
 	OnlyUrgent bool
 

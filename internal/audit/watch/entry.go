@@ -15,6 +15,7 @@ import (
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
+	"github.com/cityproof/cityproof/internal/register/news"
 	"github.com/cityproof/cityproof/internal/register/words"
 )
 
@@ -55,7 +56,9 @@ func (c *city) drain(ctx context.Context, src *client.LogReader, keep int) {
 	if keep > 0 {
 		return
 	}
-	c.foldUpdates(&history{city: c, ctx: ctx, src: src})
+	h := &history{city: c, ctx: ctx, src: src}
+	c.foldUpdates(h)
+	c.foldErasures(h)
 	for _, e := range c.found {
 		if c.Unread[*e.Index] {
 			c.once(e)
@@ -144,6 +147,7 @@ func (c *city) erased(s *declaration.Statement, body *declarationv1.Body, out *E
 	c.noteErased(e.Body)
 	c.texts = []string{fmt.Sprintf("%x", s.BodySHA256)}                     // Its event quotes only the notice.
 	out.Erases, out.bodies = gone.subject.String(), append(out.bodies, nil) // That text may have had any word.
+	out.erased = news.Version{Subject: gone.subject, Revision: gone.revision}
 	out.Text = fmt.Sprintf("the text of %s revision %d is erased, and can no longer be compared; the ground: %s; the notice: %s",
 		gone.subject, gone.revision, words.English().Enum(body.GetNotice().GetErasure().GetGround()), out.Text)
 	if gone.subject.Kind == declaration.Commitment {

@@ -7,6 +7,7 @@ import (
 	"github.com/cityproof/cityproof/internal/alliance/logtime"
 	"github.com/cityproof/cityproof/internal/alliance/root"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/news"
 )
 
 // Kind says what an event is about.
@@ -81,6 +82,27 @@ type Event struct {
 	name   string                // from which ID is made; empty for what may happen again
 	bodies []*declarationv1.Body // in which Options.Words are looked for
 	entry  changes.Entry         // that it tells of, or zero
+
+	erased   news.Version // the revision of Erases
+	audience audience
+}
+
+// audience says who gets an event. People get one message about an erasure, and programs an event for each of its entries.
+type audience int
+
+const (
+	everybody audience = iota
+	people
+	programs
+)
+
+// Suits reports whether an event is for a channel that a program reads, or else for one that people read.
+// Ask before storing the event, because its JSON does not say that.
+func (e Event) Suits(isProgram bool) bool {
+	if isProgram {
+		return e.audience != people
+	}
+	return e.audience != programs
 }
 
 // mayWeaken reports whether the gravest of the event's changes is one that is not compared.

@@ -38,6 +38,11 @@ func (w *Watcher) wantsEvent(e Event) bool {
 	return w.Wants(e.Kind) || e.Loss != nil || e.Crossing || e.mayWeaken() && w.Wants(Weakened)
 }
 
+// passes reports whether an event passes all filters. A message for people stands for events that did.
+func (w *Watcher) passes(e Event) bool {
+	return e.audience == people || w.wantsEvent(e) && w.mentions(e)
+}
+
 // report emits an event.
 func (w *Watcher) report(e Event) {
 	w.mu.Lock()
@@ -54,7 +59,7 @@ func (w *Watcher) emit(e Event) {
 	}
 	e.ID = digest(e.City, e.name)
 	w.count(e.Kind)
-	if w.wantsEvent(e) && w.mentions(e) {
+	if w.passes(e) {
 		if w.quotesErased(&e) {
 			e.dropWords()
 		}

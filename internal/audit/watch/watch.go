@@ -56,7 +56,7 @@ type Options struct {
 	Now func() time.Time
 	// Keep, if set, gets the verified versions of root.json, oldest first, whenever there is a new one.
 	Keep func([]*root.Root)
-	// Emit receives the events, one at a time.
+	// Emit receives the events, one at a time. Event.Suits says whom each is for.
 	Emit func(Event)
 }
 

@@ -124,7 +124,11 @@ func runWatch(ctx context.Context, a *app.App, v *watching, members []string) er
 	opts := watch.Options{
 		Members: members, Open: a.Nodes.Open, Every: v.every, Thresholds: v.lag.Thresholds, Now: a.Now,
 		Silence: v.silence, Memory: a.Session().Heads(), Cache: a.Nodes.Cache,
-		Emit: func(e watch.Event) { _ = sayEvent(a, v.withSources(e), v.asJSON) }, // A closed pipe ends the program with SIGPIPE.
+		Emit: func(e watch.Event) {
+			if e.Suits(v.asJSON) {
+				_ = sayEvent(a, v.withSources(e), v.asJSON) // A closed pipe ends the program with SIGPIPE.
+			}
+		},
 	}
 	if err := v.check(&opts); err != nil {
 		return err

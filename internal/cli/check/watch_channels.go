@@ -45,7 +45,7 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 		if _, err := exec.LookPath(n.command); err != nil {
 			return nil, app.Usage(fmt.Errorf("--command: %w", err), "give the path of one program; no shell is started, so put any arguments into a script")
 		}
-		out = append(out, monitor.Channel{Name: "command", Send: func(ctx context.Context, e watch.Event) error {
+		out = append(out, monitor.Channel{Name: "command", IsProgram: true, Send: func(ctx context.Context, e watch.Event) error {
 			var line bytes.Buffer
 			if err := term.PrintJSONLine(&line, e); err != nil {
 				return err
@@ -65,7 +65,8 @@ func (n *notifying) channels(a *app.App) (out []monitor.Channel, err error) {
 		if err := hook.Check(); err != nil {
 			return nil, app.Usage(err, "correct --webhook-format")
 		}
-		out = append(out, monitor.Channel{Name: "webhook", IsChat: hook.IsChat(), Send: func(ctx context.Context, e watch.Event) error { return hook.Send(ctx, messageOf(e), e) }})
+		send := func(ctx context.Context, e watch.Event) error { return hook.Send(ctx, messageOf(e), e) }
+		out = append(out, monitor.Channel{Name: "webhook", IsChat: hook.IsChat(), IsProgram: !hook.IsChat(), Send: send})
 	} else {
 		a.NoEffect("webhook-format", "there is no webhook")
 	}

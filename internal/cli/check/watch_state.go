@@ -57,7 +57,7 @@ func (v *watching) monitor(ctx context.Context, a *app.App, opts watch.Options) 
 		return err
 	}
 	m := &monitoring{watching: v, a: a, opts: opts, budget: monitor.NewChatBudget(), retryAt: map[string]time.Time{}}
-	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: monitor.Output, Send: func(_ context.Context, e watch.Event) error {
+	m.channels = slices.Insert(channels, 0, monitor.Channel{Name: monitor.Output, IsProgram: v.asJSON, Send: func(_ context.Context, e watch.Event) error {
 		return sayEvent(a, e, v.asJSON)
 	}})
 	err = m.run(ctx)

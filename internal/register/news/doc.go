@@ -6,6 +6,9 @@
 // needs no body, so a caller loads only the records of the lines that it shows. [Line.Tell] words
 // such a line.
 //
+// An order of erasure is one item too. [ErasureFinder] decides which entries belong to it, for the
+// index and for the monitor.
+//
 // The same revisions always give the same item (I9). Readers count from the revisions, and never
 // from the text of a notice.
 //

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
@@ -75,6 +76,22 @@ func (l *Log) Erase(sum [sha256.Size]byte, leaf proof.Hash) {
 		Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(), Erasure: &declarationv1.Erasure{BodySha256: sum[:], Leaf: leaf[:]},
 	}}
 	l.Say(body, "officer-1", func(st *declaration.Statement) { st.Subject.Kind = declaration.Notice })
+	delete(l.Files, sum)
+}
+
+// EraseFor appends a whole notice of erasure for the text of an entry, as an officer signs it at a time, and deletes that text.
+func (l *Log) EraseFor(notice string, entry int, reason string, at time.Time) {
+	l.t.Helper()
+	sum, leaf := sha256.Sum256(l.FileOf(entry)), proof.LeafHash(l.Entries[entry])
+	body := &declarationv1.Body{Language: new("en"), Nonce: fmt.Appendf(nil, "%16d", len(l.Entries))}
+	body.Record = &declarationv1.Body_Notice{Notice: &declarationv1.Notice{
+		Type: declarationv1.NoticeType_NOTICE_TYPE_ERASURE.Enum(),
+		Text: &declarationv1.LocalizedText{Texts: []*declarationv1.Text{{Lang: new("en"), Value: &reason}}},
+		Erasure: &declarationv1.Erasure{
+			BodySha256: sum[:], Leaf: leaf[:], Ground: declarationv1.ErasureGround_ERASURE_GROUND_PERSONAL_DATA.Enum(), Authority: new("Privacy office"),
+		},
+	}}
+	l.State(notice, declaration.Publish, body, "officer-1", func(s *declaration.Statement) { s.DeclaredAt = at })
 	delete(l.Files, sum)
 }
 

@@ -107,6 +107,8 @@ type Change struct {
 	// Completes says that the change stands for all neutral ones by which the city completed Record,
 	// and Alike other imported records, on that day. It is set only for a query with FoldCompletions.
 	Completes bool
+	// Erasure is set if the change stands for all amendments by which that erasure keeps its records.
+	Erasure *Erasure
 }
 
 // Dated adds to a sentence about c from which day it holds, if that is after today or the city has since named another.
@@ -180,6 +182,8 @@ type ChangeQuery struct {
 	// FoldCompletions does the same for the answers by which a city completes its imports on one day,
 	// unless the query names a record or a field.
 	FoldCompletions bool
+	// FoldErasures does the same for the amendments of one erasure, unless the query names a record.
+	FoldErasures bool
 	// InUpdates, if not nil, says whether the changes are those by which cities update their tables, or the others.
 	InUpdates *bool
 	// Limit is at most MaxLimit, which is also its default.
@@ -200,6 +204,7 @@ func (v *View) changeSieve(ctx context.Context, q ChangeQuery) (*eventSieve, err
 	}
 	s := &eventSieve{city: q.City, since: q.Since, until: q.Until, changes: true, fold: q.Fold, inUpdates: q.InUpdates}
 	s.foldCompletions = q.FoldCompletions && q.Subject == "" && q.Field == ""
+	s.foldErasures = q.FoldErasures && q.Subject == ""
 	s.scope = scope{q.Organisations, q.Regions, q.OrganisationKinds, q.Statuses, q.Registers}
 	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool {
 		isBeside := q.Beside && effect == changes.Weakens && c.effect == changes.NotCompared
@@ -248,7 +253,11 @@ func (v *View) Changes(ctx context.Context, q ChangeQuery) (page []Change, total
 			break
 		}
 		told.Alike, told.Completes = int(h.alike), h.completes
-		page = append(page, v.change(ctx, told, serials[h.nth]))
+		change := v.change(ctx, told, serials[h.nth])
+		if h.erasure != nil {
+			change.Erasure = v.loadErasure(ctx, h.log, h.erasure)
+		}
+		page = append(page, change)
 	}
 	return page, total, cmp.Or(err, v.err)
 }

@@ -105,6 +105,7 @@ func (w *writer) addContent(ctx context.Context, r *revision, c *content) {
 	}
 	w.addSites(ctx, r)
 	w.touchUpdated(ctx, r)
+	w.touchErasure(ctx, r)
 	if len(r.rows.raw) <= 16<<10 {
 		w.recent[r.id%int64(len(w.recent))] = r
 	}

@@ -20,6 +20,8 @@ const (
 	Changed  What = "changed"  // it was amended, and the amendment has changes
 	Gone     What = "gone"     // it was withdrawn
 	Imported What = "imported" // it came with the first import of a table or another register, so it may be old
+	// Erasures selects the notices and amendments of erasures, each of which is also New or Changed.
+	Erasures What = "erasures"
 )
 
 // NewsQuery selects the revisions that are news. An empty field selects all. A member's record of
@@ -42,6 +44,11 @@ type NewsQuery struct {
 	FoldImports bool
 	// FoldUpdates does the same for those of one update of a table.
 	FoldUpdates bool
+	// FoldErasures does the same for the entries of one erasure, if any of them fits. It is counted once, as Erasures,
+	// and stands for the notices that it has erased too.
+	FoldErasures bool
+	// NoErasures leaves those entries out.
+	NoErasures bool
 	// InUpdates is as in ChangeQuery.
 	InUpdates *bool
 	// Update is the key of a notice. It selects the revisions of that notice's update.
@@ -67,6 +74,8 @@ type News struct {
 	ImportedOn string
 	// Update is set if it stands for a whole update. Record is then the first revision of that.
 	Update *Update
+	// Erasure is set if it stands for a whole erasure.
+	Erasure *Erasure
 }
 
 // maxTold is the most changes in one News.
@@ -78,8 +87,14 @@ func (v *View) newsSieve(ctx context.Context, q NewsQuery, quiet bool) *eventSie
 		if r.kind == string(declaration.Member) || t.isUpkeep(r) || r.passed || !oneOf(q.Kinds, r.kind) {
 			return false
 		}
-		if r.announces && len(q.Kinds) == 0 {
+		if r.announces && len(q.Kinds) == 0 || r.inErasure && q.NoErasures {
 			return false
+		}
+		if q.FoldErasures && r.erased && r.kind == string(declaration.Notice) { // It has lost its type, so it would become news now.
+			return false
+		}
+		if q.What == Erasures {
+			return r.inErasure
 		}
 		return (r.what != "" || quiet) && cmp.Or(q.What, r.what) == r.what
 	}
@@ -87,6 +102,7 @@ func (v *View) newsSieve(ctx context.Context, q NewsQuery, quiet bool) *eventSie
 	s := &eventSieve{
 		scope: about, city: q.City, since: q.Since, until: q.Until, fits: fits, skipFirst: !q.WithFirst,
 		fold: q.Fold, foldCompletions: q.Fold, foldImports: q.FoldImports, foldUpdates: q.FoldUpdates, inUpdates: q.InUpdates,
+		foldErasures: q.FoldErasures,
 	}
 	if q.Update != "" {
 		s.ids = v.idsOfUpdate(ctx, q.Update)
@@ -105,7 +121,9 @@ func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, e
 		if h.importedOn != 0 && h.alike > 0 {
 			n.Imported, n.ImportedOn = int(h.alike)+1, h.importedOn.String()
 		}
-		if h.log != nil {
+		if h.erasure != nil {
+			n.Erasure = v.loadErasure(ctx, h.log, h.erasure)
+		} else if h.log != nil {
 			n.Update = v.loadUpdate(ctx, h.log, h.update, news.ShownLines)
 		} else if serials := v.serials(ctx, h.id); len(serials) > 0 {
 			told := v.changesOf(ctx, h.id)
@@ -127,18 +145,25 @@ func (v *View) News(ctx context.Context, q NewsQuery) (page []News, total int, e
 // "register" and "month".
 func (v *View) NewsFacets(ctx context.Context, q NewsQuery) (map[string][]Count, error) {
 	return v.sum(ctx, v.newsSieve(ctx, q, false), func(out sums, r *revisionLabel, _ *changeLabel, n int) {
-		out.add("what", string(r.what), n)
+		what := r.what
+		if r.inErasure && (q.FoldErasures || q.What == Erasures) {
+			what = Erasures
+		}
+		out.add("what", string(what), n)
 		out.add("kind", r.kind, n)
 	})
 }
 
-// Unchanged counts the amendments that would fit a query if a change had been found in them.
+// Unchanged counts the amendments that would fit a query if a change had been found in them. An erased one
+// is not among them, because nobody can tell what it changed.
 func (v *View) Unchanged(ctx context.Context, q NewsQuery) (int, error) {
 	q.What = ""
 	q.FoldUpdates = false // It counts revisions, and not the updates that have some.
 	s := v.newsSieve(ctx, q, true)
 	fits := s.fits
-	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool { return r.what == "" && fits(t, r, c) }
+	s.fits = func(t *timeline, r *revisionLabel, c *changeLabel) bool {
+		return r.what == "" && !r.erased && fits(t, r, c)
+	}
 	_, total, err := v.pick(ctx, s, nil, 0, 1)
 	return total, err
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/answers/paging"
 	"github.com/cityproof/cityproof/internal/register/changes"
+	"github.com/cityproof/cityproof/internal/register/news"
 )
 
 // scope has the fields of ChangeQuery and NewsQuery that say what an event is about.
@@ -36,7 +37,9 @@ type eventSieve struct {
 	foldImports bool
 	// foldUpdates does the same for the events of one update.
 	foldUpdates bool
-	inUpdates   *bool // see ChangeQuery
+	// foldErasures does the same for those of one erasure, and has them counted as one.
+	foldErasures bool
+	inUpdates    *bool // see ChangeQuery
 }
 
 // window is the days on which the events with one label pass a sieve. No day is in the zero window.
@@ -44,6 +47,7 @@ type window struct {
 	first, last dayNumber
 	folds       bool
 	inUpdate    bool // it folds with its update
+	inErasure   bool // it folds with its erasure
 }
 
 // sifted is a part of a timeline, with a window for each label.
@@ -128,7 +132,7 @@ func (p *sifted) open(s *eventSieve, period window, inScope func(string) bool) (
 			continue
 		}
 		p.windows[i] = window{
-			first: period.first, last: period.last, inUpdate: r.inUpdate && s.foldUpdates,
+			first: period.first, last: period.last, inUpdate: r.inUpdate && s.foldUpdates, inErasure: r.inErasure && s.foldErasures,
 			folds: s.fold && c.renaming != "" || s.foldCompletions && c.completes || s.foldImports && c.imported,
 		}
 		if s.skipFirst && r.what == New {
@@ -194,11 +198,12 @@ func (v *View) kindAndRegion(ctx context.Context, id string) (kind, region strin
 type hit struct {
 	id         int64
 	at         uint32
-	nth        int32     // among the changes of its revision
-	completes  bool      // it stands for completed records
-	importedOn dayNumber // it stands for the imported records of that day
-	alike      int32     // the other events of its renaming
-	update     uint64    // it stands for that update in log
+	nth        int32         // among the changes of its revision
+	completes  bool          // it stands for completed records
+	importedOn dayNumber     // it stands for the imported records of that day
+	alike      int32         // the other events of its renaming
+	update     uint64        // it stands for that update in log
+	erasure    *news.Erasure // it stands for that erasure in log
 	log        *timeline
 	what       What
 	status     string
@@ -245,12 +250,18 @@ func (v *View) newestHits(ctx context.Context, s *eventSieve, n int) (_ []hit, t
 			imported bool
 		}
 		folded, updates := map[renaming]hit{}, map[uint64]int{}
+		erasures := map[*news.Erasure]hit{}
 		for i, e := range slices.Backward(p.events) {
 			day, ok := p.passes(e)
 			if !ok {
 				continue
 			}
-			if p.windows[e.label].inUpdate {
+			if p.windows[e.label].inErasure {
+				h := p.hit(i) // The oldest stands for all, at the time of the newest.
+				h.erasure, h.log = p.erasures[e.index], p.timeline
+				h.at = max(h.at, erasures[h.erasure].at)
+				erasures[h.erasure] = h
+			} else if p.windows[e.label].inUpdate {
 				updates[p.updateAt(e.index)] = i // The oldest stands for all.
 			} else if p.windows[e.label].folds {
 				change := p.labels[e.label].change.Value()
@@ -271,6 +282,10 @@ func (v *View) newestHits(ctx context.Context, s *eventSieve, n int) (_ []hit, t
 			}
 		}
 		for _, h := range folded {
+			total++
+			best.add(h)
+		}
+		for _, h := range erasures {
 			total++
 			best.add(h)
 		}
@@ -352,10 +367,18 @@ func (v *View) sum(ctx context.Context, s *eventSieve, more func(out sums, r *re
 		var lastDay dayNumber
 		var ofDay *[3]int
 		decisions := map[uint32]bool{}
+		isCounted := map[*news.Erasure]bool{}
 		for _, e := range p.events {
 			day, ok := p.passes(e)
 			if !ok {
 				continue
+			}
+			if p.windows[e.label].inErasure {
+				erasure := p.erasures[e.index]
+				if isCounted[erasure] {
+					continue
+				}
+				isCounted[erasure] = true
 			}
 			if day != lastDay {
 				if days[day] == nil {

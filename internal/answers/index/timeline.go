@@ -11,6 +11,7 @@ import (
 
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/register/news"
 )
 
 // timeline holds in memory what happened in one log, in 16 bytes for each revision and each change.
@@ -23,6 +24,8 @@ type timeline struct {
 	revisions, changes []event
 	labels             []label
 	updated            []updated // in the order of the log
+	// erasures has the erasure of each notice and amendment that belongs to one, by the entry's index.
+	erasures map[uint32]*news.Erasure
 	// readings has the days on which the log says that it read a register, in ascending order.
 	readings map[string][]dayNumber
 }
@@ -57,6 +60,8 @@ type revisionLabel struct {
 	completes bool
 	announces bool // it is a notice of type CHANGE
 	inUpdate  bool // it is among timeline.updated
+	inErasure bool // it is among timeline.erasures
+	erased    bool // its text is erased
 	passed    bool // see metCheck
 }
 
@@ -233,6 +238,9 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 		t.revisions, t.changes, t.labels = below(old.revisions), below(old.changes), slices.Clip(old.labels)
 		kept, _ := old.searchUpdated(uint32(from - l.base)) //nolint:gosec // It is below perCity.
 		t.updated = slices.Clip(old.updated[:kept])
+		t.erasures = old.erasures // See touchErasure.
+	} else {
+		t.erasures = c.readErasures(ctx, l)
 	}
 	t.updated = append(t.updated, c.readUpdated(ctx, from, l.base+perCity-1)...)
 	numbers := make(map[label]uint32, len(t.labels))
@@ -255,6 +263,7 @@ func (c *conn) readTimeline(ctx context.Context, l logNumber, old *timeline, fro
 		if _, r.inUpdate = t.searchUpdated(e.index); r.inUpdate && r.what == Imported {
 			r.what = New
 		}
+		r.inErasure = t.erasures[e.index] != nil
 		var only changeLabel
 		if len(changed[id]) == 1 {
 			only.renaming = changed[id][0].renaming
@@ -296,7 +305,8 @@ const revisionLabels = `SELECT r.id, r.known_on, r.known_at, r.kind, r.operation
 		AND EXISTS (SELECT 1 FROM record_revision WHERE id = r.previous_id AND provenance = 'IMPORTED_BY_CITY'),
 	r.kind = 'finding' AND EXISTS (SELECT 1 FROM finding_fields f WHERE f.id = r.id AND ` + metCheck + `),
 	r.operation = 'PUBLISH' AND (r.provenance = 'IMPORTED_BY_CITY' OR r.provenance = 'IMPORTED_BY_OTHERS'
-		AND EXISTS (SELECT 1 FROM body WHERE id = r.id AND json ->> 'source_id' NOT NULL AND json ->> '$.source.register' ISNULL))
+		AND EXISTS (SELECT 1 FROM body WHERE id = r.id AND json ->> 'source_id' NOT NULL AND json ->> '$.source.register' ISNULL)),
+	r.erased_by IS NOT NULL
 	FROM record_revision r
 	LEFT JOIN answer a ON a.kind = r.kind AND a.id = iif(r.operation = 'WITHDRAW', r.previous_id, r.id) AND a.since = a.id
 	WHERE r.id BETWEEN ?1 AND ?2 ORDER BY r.id`
@@ -309,7 +319,7 @@ func scanRevisionLabel(scan scanner) (id int64, e event, r revisionLabel) {
 	var operation declaration.Operation
 	var day, facets, startsOn, upkeepOn string
 	var isImport bool
-	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn, &r.completes, &r.passed, &isImport)
+	scan(&id, &day, &at, &r.kind, &operation, &r.own, &r.byReading, &r.organisation, &r.former, &facets, &startsOn, &upkeepOn, &r.completes, &r.passed, &isImport, &r.erased)
 	for facet, value := range pairs(facets) {
 		switch facet {
 		case "status":

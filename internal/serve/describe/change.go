@@ -135,6 +135,9 @@ func retentionDays(c index.Change) (before, after int, ok bool) {
 
 // Occasion is equal for the changes that a city made on one day for one reason, and that take effect together.
 func Occasion(rd *Reader, c index.Change) string {
+	if c.Erasure != nil {
+		return c.Erasure.Notice.Key()
+	}
 	return fmt.Sprint(c.Record.City, c.Record.KnownOn, c.Completes, c.Of, Quotation(rd.Language, c.Record.Body.GetReason()), c.Dated(rd.Language, nil, rd.Day))
 }
 
@@ -171,6 +174,7 @@ func ChangeLines(rd *Reader, all []index.Change) []*Change {
 func NewestChanges(ctx context.Context, rd *Reader, q index.ChangeQuery, most int) ([]*Change, int, error) {
 	q.Limit, q.Fold = listing.PageRows, true // Unfolded, a renaming would count only the records of one page.
 	q.FoldCompletions = true
+	q.FoldErasures = true
 	all, total, err := rd.View.Changes(ctx, q)
 	if err != nil {
 		return nil, 0, err
@@ -265,7 +269,7 @@ func weakenings(ctx context.Context, rd *Reader, key string) (newest []*Change, 
 
 // AddSources gives a change the revisions after and before it, and its drawing.
 func AddSources(ctx context.Context, rd *Reader, c *Change) error {
-	if c.Stored.Completes { // It stands for many revisions.
+	if c.Stored.Completes || c.Stored.Erasure != nil { // It stands for many revisions.
 		return nil
 	}
 	r := c.Stored.Record
@@ -292,7 +296,10 @@ func FoldedLines(rd *Reader, all []index.Change) []*Change {
 
 // LeadToAlike makes a folded change lead to the list of all that it stands for.
 func LeadToAlike(rd *Reader, c *Change) *Change {
-	if r := c.Stored.Record; c.Stored.Completes {
+	if r := c.Stored.Record; c.Stored.Erasure != nil {
+		c.Link = ErasureLink(rd, c.Stored.Erasure)
+		c.Brief, c.Edits = c.Text, nil
+	} else if c.Stored.Completes {
 		c.Text = rd.Say("complete.line", "city", rd.CityName(r.City), "n", c.Stored.Alike+1)
 		c.Href = rd.Link("/changes", "city", r.City, "since", c.Day, "until", c.Day)
 		c.Brief, c.Edits = c.Text, nil

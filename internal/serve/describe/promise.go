@@ -39,6 +39,9 @@ func addRemarks(ctx context.Context, rd *Reader, p *Description) error {
 	if p.Subject.Kind == declaration.Deployment {
 		return addDenials(ctx, rd, p)
 	}
+	if p.Body.GetNotice().GetErasure() != nil {
+		return addWholeErasure(ctx, rd, p)
+	}
 	if p.Subject.Kind == declaration.Notice {
 		return addWholeUpdate(ctx, rd, p)
 	}

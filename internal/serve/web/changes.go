@@ -34,6 +34,7 @@ func (v *visit) changes(ctx context.Context) (*page, error) {
 	spelled := q.Since != "" && q.Since == q.Until
 	q.Fold = v.foldsRenamings() && (!spelled || q.Field == "")
 	q.FoldCompletions = v.foldsRenamings() && !spelled
+	q.FoldErasures = v.foldsRenamings()
 	q.Beside = v.format == ".atom"
 	counts, err := v.View.ChangeFacets(ctx, q)
 	if err != nil {
@@ -211,6 +212,9 @@ func changeList(ctx context.Context, rd *describe.Reader, part listing.Part, q i
 					daysCell(c.Old), daysCell(c.New),
 					r.KnownOn, r.OrganisationName, r.ByReading, r.Body.GetSource().GetRegister(), told.WordByWord().String(),
 				},
+			}
+			if c.Erasure != nil {
+				items[i] = erasureItem(rd, c.Erasure)
 			}
 		}
 		return items, total, err

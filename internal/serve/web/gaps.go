@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,13 +27,44 @@ func (v *visit) erased(ctx context.Context) (*page, error) {
 	if err := v.checkFilters(); err != nil {
 		return nil, err
 	}
-	return erasedPageOf(ctx, v.Reader, v.part(), v.Param("city"), v.erasureTally())
+	if v.Param(describe.ErasureParam) != "" {
+		return v.erasedByOneOrder(ctx)
+	}
+
+	ofCity := func(cursor *paging.Cursor, offset, limit int) ([]*index.Record, int, error) {
+		return v.View.Erasures(ctx, v.Param("city"), cursor, offset, limit)
+	}
+	return erasedPageOf(ctx, v.Reader, v.part(), ofCity, v.erasureTally())
 }
 
-// erasedPageOf lists the erased texts of a city, or of all if city is empty.
-func erasedPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, city string, tally *listing.Tally) (*page, error) {
+// erasedByOneOrder lists the texts of the erasure that the address names.
+func (v *visit) erasedByOneOrder(ctx context.Context) (*page, error) {
+	key := v.Param(describe.ErasureParam)
+	e, err := v.View.Erasure(ctx, key)
+	if errors.Is(err, index.ErrNotFound) || err == nil && v.query.Has("city") && v.Param("city") != e.Notice.City {
+		return nil, v.badValue(describe.ErasureParam, key)
+	} else if err != nil {
+		return nil, err
+	}
+
+	ofOrder := func(cursor *paging.Cursor, offset, limit int) ([]*index.Record, int, error) {
+		return v.View.ErasedIn(ctx, e, cursor, offset, limit)
+	}
+	p, err := erasedPageOf(ctx, v.Reader, v.part(), ofOrder, nil)
+	if err != nil {
+		return nil, err
+	}
+	p.Title = describe.ErasureLink(v.Reader, e).Text
+	return p, nil
+}
+
+// erasedTexts returns one page of some erased revisions, and the number of all.
+type erasedTexts func(cursor *paging.Cursor, offset, limit int) ([]*index.Record, int, error)
+
+// erasedPageOf lists some erased texts.
+func erasedPageOf(ctx context.Context, rd *describe.Reader, part listing.Part, find erasedTexts, tally *listing.Tally) (*page, error) {
 	rows, l, err := listing.Fetch(part, func(cursor *paging.Cursor, offset, limit int) (rows []erasure, total int, err error) {
-		records, total, err := rd.View.Erasures(ctx, city, cursor, offset, limit)
+		records, total, err := find(cursor, offset, limit)
 		for _, r := range records {
 			notice, err := rd.View.ErasureNotice(ctx, r)
 			if err != nil {

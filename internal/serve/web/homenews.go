@@ -32,7 +32,7 @@ func homeObservedOf(ctx context.Context, rd *describe.Reader) (data *homeObserve
 	if err != nil {
 		return nil, err
 	}
-	week := index.NewsQuery{Since: since, Fold: true}
+	week := index.NewsQuery{Since: since, Fold: true, FoldErasures: true}
 	counts, err := rd.View.NewsFacets(ctx, week)
 	if err != nil {
 		return nil, err
@@ -110,6 +110,7 @@ func homeStoryOf(ctx context.Context, rd *describe.Reader, has index.Contents, h
 // newestLines returns a line for each of the newest decisions, which is its most telling change.
 func newestLines(ctx context.Context, rd *describe.Reader, q index.ChangeQuery, most int) (out describe.News, _ error) {
 	q.Fold, q.FoldCompletions, q.Limit = true, true, listing.PageRows
+	q.FoldErasures = true
 	all, total, err := rd.View.Changes(ctx, q)
 	if err != nil {
 		return out, err

@@ -137,8 +137,11 @@ func (v *visit) newsQuery(ctx context.Context) (q index.NewsQuery, stale bool, e
 	isOfRecords := q.What != "" || q.Update != "" || len(q.Kinds)+len(q.Statuses) > 0 // Such a filter fits only a part of an update.
 	q.FoldUpdates = v.foldsRenamings() && !isOfRecords
 	q.FoldImports = (v.format == "" || q.FoldUpdates) && (q.City == "" || q.Since == "" || q.Since != q.Until) // An import's row leads to that day of its city.
-	if err == nil && q.What != "" && !slices.Contains(whats, q.What) {
-		err = v.badValue("what", v.Param("what"), string(index.New), string(index.Changed), string(index.Gone), string(index.Imported))
+	isOfWhats := slices.Contains(whats, q.What)
+	q.FoldErasures = v.foldsRenamings()
+	q.NoErasures = v.format == "" && isOfWhats // A page has a section for them. A feed has none, and must not lose them.
+	if err == nil && q.What != "" && q.What != index.Erasures && !isOfWhats {
+		err = v.badValue("what", v.Param("what"), string(index.New), string(index.Changed), string(index.Gone), string(index.Imported), string(index.Erasures))
 	}
 	if v.query.Has("first_reading") {
 		q.WithFirst = false
@@ -230,7 +233,10 @@ func newsCounts(l *words.Language, q index.NewsQuery, counts []index.Count) word
 	}
 	told := l.Say("news.counts", args...)
 	if n := index.CountOf(counts, string(index.Imported)); n > 0 {
-		return l.Say("news.counts.imported", "counts", told, "count", n)
+		told = l.Say("news.counts.imported", "counts", told, "count", n)
+	}
+	if n := index.CountOf(counts, string(index.Erasures)); n > 0 {
+		told = l.Say("news.counts.erasures", "counts", told, "n", n)
 	}
 	return told
 }
@@ -334,21 +340,23 @@ func (v *visit) addSections(ctx context.Context, data *newPage, q index.NewsQuer
 		counts = others["what"]
 	}
 
-	order := whats
+	order := slices.Concat([]index.What{index.Erasures}, whats)
 	if q.Update != "" { // Most records of an update are changed ones, and would bury the rest.
 		order = []index.What{index.New, index.Gone, index.Changed}
 	}
 	for _, what := range order {
 		s, part := newsSection{What: what, Count: index.CountOf(counts, string(what)), Alone: v.only(what)}, q
 		// Most weeks have no imports, and "none" would seem to deny what an updated list says.
-		if cmp.Or(q.What, what) != what || s.Count == 0 && q.What == "" && (what == index.Imported || hasUpdates) {
+		isRare := what == index.Imported || what == index.Erasures
+		if cmp.Or(q.What, what) != what || s.Count == 0 && q.What == "" && (isRare || hasUpdates) {
 			continue
 		}
 		s.Title = v.Say("news.what." + string(what))
-		if hasUpdates && what != index.Imported { // The page's headline counts the records of the updates too.
+		if hasUpdates && !isRare { // The page's headline counts the records of the updates too.
 			s.Title = v.Say("lists.outside", "what", s.Title)
 		}
 		part.What = what
+		part.NoErasures = what != index.Erasures
 		if s.Rows, s.List, err = s.Alone.newsList(ctx, part); err != nil {
 			return err
 		}

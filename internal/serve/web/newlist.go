@@ -2,6 +2,7 @@ package web
 
 import (
 	"context"
+	"errors"
 
 	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/answers/paging"
@@ -22,7 +23,8 @@ type newsRow struct {
 	More    int // changes that Lines leaves out
 	Counted int // other such changes, which tell too little for a line
 	InDoubt bool
-	Update  *describe.Update // if it stands for one; all else is then empty
+	Update  *describe.Update  // if it stands for one; all else is then empty
+	Erasure *describe.Erasure // likewise
 }
 
 var newsColumns = []string{
@@ -47,7 +49,10 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 		items := make([]listing.Item, len(found))
 		for i, n := range found {
 			var row newsRow
-			if n.Update != nil {
+			if n.Erasure != nil {
+				row.Erasure = describe.ErasureOf(rd, n.Erasure)
+				items[i] = erasureItem(rd, n.Erasure)
+			} else if n.Update != nil {
 				row.Update = describe.UpdateOf(rd, n.Update)
 				items[i] = listing.Item{
 					ID: "news " + n.Update.Notice.Leaf.String(), Link: row.Update.Link, Updated: n.Update.Notice.KnownAt, Summary: row.Update.Summary(rd.Language),
@@ -72,6 +77,35 @@ func newsPart(ctx context.Context, rd *describe.Reader, part listing.Part, q ind
 	}
 	l.Columns, l.Later, l.Items = newsColumns, []string{"register", "description"}, items
 	return shown, l, nil
+}
+
+// erasureItem returns the entry of a feed for an erasure. It keeps its id while the erasure grows.
+func erasureItem(rd *describe.Reader, e *index.Erasure) listing.Item {
+	told := describe.ErasureOf(rd, e)
+	return listing.Item{ID: "news " + e.Notice.Leaf.String(), Link: told.Link, Updated: e.GrewAt, Summary: told.Summary()}
+}
+
+// foldErasureNotices puts one entry in place of the notices of each erasure. items are those of rows.
+func foldErasureNotices(ctx context.Context, rd *describe.Reader, rows []*describe.Summary, items []listing.Item) (folded []listing.Item, _ error) {
+	isTold := map[int64]bool{}
+	for i, item := range items {
+		if rows[i].Erases.IsZero() {
+			folded = append(folded, item)
+			continue
+		}
+
+		e, err := rd.View.Erasure(ctx, rows[i].Key())
+		switch {
+		case errors.Is(err, index.ErrNotFound): // The row is a later revision of the notice.
+			folded = append(folded, item)
+		case err != nil:
+			return nil, err
+		case !isTold[e.Notice.ID]:
+			isTold[e.Notice.ID] = true
+			folded = append(folded, erasureItem(rd, e))
+		}
+	}
+	return folded, nil
 }
 
 // withoutCounted returns the changes of a revision that deserve a line, and the number of the others.

@@ -202,6 +202,9 @@ func recordList(ctx context.Context, rd *describe.Reader, part listing.Part, q i
 		}
 		return items, total, err
 	})
+	if err == nil && part.Format == ".atom" && len(q.Filter["notice"]) == 0 {
+		items, err = foldErasureNotices(ctx, rd, shown, items)
+	}
 	if err != nil {
 		return nil, nil, err
 	}

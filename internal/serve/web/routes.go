@@ -41,7 +41,7 @@ func routes() []route {
 		{describe.SharedPattern, menuSystems, listShared, []string{"page"}, nil},
 		{describe.SharedPattern + "/*", menuSystems, showSameName, []string{reportsParam}, nil},
 		{describe.SharedPattern + "/descriptions/*", menuSystems, showSameDescription, []string{reportsParam}, nil},
-		{"/erased", menuSystems, (*visit).erased, []string{"city", "page"}, nil},
+		{"/erased", menuSystems, (*visit).erased, []string{"city", "erasure", "page"}, nil},
 		{"/map", menuMap, (*visit).siteMap, append([]string{"bbox", "zoom", "record", "revision", "around"}, search...), nil},
 		{"/undeclared", menuMap, (*visit).undeclared, []string{"city", "organisation", "answer", "verdict", "bbox", "page"}, nil},
 		{"/services", menuSystems, (*visit).services, search, nil},

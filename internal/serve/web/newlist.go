@@ -85,16 +85,16 @@ func erasureItem(rd *describe.Reader, e *index.Erasure) listing.Item {
 	return listing.Item{ID: "news " + e.Notice.Leaf.String(), Link: told.Link, Updated: e.GrewAt, Summary: told.Summary()}
 }
 
-// foldErasureNotices puts one entry in place of the notices of each erasure. items are those of rows.
-func foldErasureNotices(ctx context.Context, rd *describe.Reader, rows []*describe.Summary, items []listing.Item) (folded []listing.Item, _ error) {
+// foldErasureNotices puts one entry in place of the notices of each erasure. notices has their keys, by the ids of their items.
+func foldErasureNotices(ctx context.Context, rd *describe.Reader, items []listing.Item, notices map[string]string) (folded []listing.Item, _ error) {
 	isTold := map[int64]bool{}
-	for i, item := range items {
-		if rows[i].Erases.IsZero() {
+	for _, item := range items {
+		if notices[item.ID] == "" {
 			folded = append(folded, item)
 			continue
 		}
 
-		e, err := rd.View.Erasure(ctx, rows[i].Key())
+		e, err := rd.View.Erasure(ctx, notices[item.ID])
 		switch {
 		case errors.Is(err, index.ErrNotFound): // The row is a later revision of the notice.
 			folded = append(folded, item)

@@ -188,6 +188,8 @@ func (v *visit) search(ctx context.Context, fixed filter, facets ...string) (*re
 
 // recordList returns a part of the records that match q. For a page it also returns their summaries.
 func recordList(ctx context.Context, rd *describe.Reader, part listing.Part, q index.Query) (shown []*describe.Summary, l *listing.List, err error) {
+	foldsErasures := part.Format == ".atom" && len(q.Filter["notice"]) == 0
+	erasureNotices := map[string]string{}
 	items, l, err := listing.Rows(part, func(cursor *paging.Cursor, offset, limit int) ([]listing.Item, int, error) {
 		some := q
 		some.Cursor, some.Offset, some.Limit = cursor, offset, limit
@@ -199,11 +201,14 @@ func recordList(ctx context.Context, rd *describe.Reader, part listing.Part, q i
 		items := make([]listing.Item, len(rows))
 		for i, s := range rows {
 			items[i] = describe.RecordItem(rd, s, part.Absolute(describe.ReceiptAddress(rd, s.Record)))
+			if foldsErasures && !s.Erases.IsZero() {
+				erasureNotices[items[i].ID] = s.Key()
+			}
 		}
 		return items, total, err
 	})
-	if err == nil && part.Format == ".atom" && len(q.Filter["notice"]) == 0 {
-		items, err = foldErasureNotices(ctx, rd, shown, items)
+	if err == nil && len(erasureNotices) > 0 {
+		items, err = foldErasureNotices(ctx, rd, items, erasureNotices)
 	}
 	if err != nil {
 		return nil, nil, err

@@ -212,6 +212,7 @@ errands:
   - {who: town, jobs: [{get: /drafts/harbour/places, save: places.json}]}
   - {who: town, jobs: [{get: /reveal/dep/1}]}
   - {who: town, jobs: [{get: /erase/dep/3}]}
+  - {who: town, jobs: [{get: /erase/column/f0b79231, want: Records that have it}]} # The id is that of the column Description.
   - who: town
     jobs:
       - {get: /change/dep/1, lands: /drafts/change-dep-1}

@@ -126,9 +126,9 @@ func (r *Result) StillPublic() (tableName string, heads []string) {
 	return c.card.Name, heads
 }
 
-// Headers returns those of all columns that the table has or has had.
+// Headers returns those of all columns that the table has or has had. The card need not be linked.
 func (k *Card) Headers() (heads []string) {
-	for _, c := range k.Sealed().Columns {
+	for _, c := range slices.Concat(k.Sealed().Columns, k.latest().Sealed().Columns) {
 		heads = append(heads, c.Head)
 	}
 	for _, f := range k.Former {
@@ -138,12 +138,17 @@ func (k *Card) Headers() (heads []string) {
 }
 
 // HeadersOf returns those of the columns from which some cells of a record come. It returns none for a record of
-// another table, and leaves out the column of the rows' names.
+// another table, and leaves out the rows' names and ids. The card need not be linked.
 func (k *Card) HeadersOf(subject string, cells []declaration.Cell) (heads []string) {
 	if !slices.ContainsFunc(k.Rows, func(e *entry) bool { return e.Subject == subject }) {
 		return nil
 	}
+
+	uses := k.latest().uses()
 	for _, f := range k.allUses() {
+		uses = append(uses, f.Use)
+	}
+	for _, f := range uses {
 		hasCell := slices.ContainsFunc(cells, func(c declaration.Cell) bool { return f.IsHeadOf(c.Head) })
 		if hasCell && f.To != mapping.Name && f.To != mapping.ID && !slices.Contains(heads, f.Head) {
 			heads = append(heads, f.Head)

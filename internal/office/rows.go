@@ -213,8 +213,14 @@ func (o *Office) dropMargins(p *Part) error {
 
 	for id, rows := range byRun {
 		run, folder, err := readRun(id, p.Folder, o.Home)
-		if err != nil || len(run.Margins) == 0 {
-			continue // The file may be gone once all its rows are signed.
+		if errors.Is(err, fs.ErrNotExist) { // The file may be gone once all its rows are signed.
+			continue
+		}
+		if err != nil {
+			return fmt.Errorf("taking the private cells of signed rows out of their table's file: %w", err)
+		}
+		if len(run.Margins) == 0 {
+			continue
 		}
 		for _, row := range rows {
 			run.DropMargins(row)

@@ -87,6 +87,21 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
   cityproof erase --forget
   cityproof erase --forget dep/17`,
 	}
+	e.addFlags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if e.forgets {
+			return forget(cmd.Context(), a, &e.Publisher, args)
+		}
+		if cmd.Flags().Changed("all-revisions") && e.allRevisions && !e.keeps {
+			return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
+		}
+		e.allRevisions = e.allRevisions && e.keeps
+		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args) })
+	}
+	return cmd
+}
+
+func (e *eraser) addFlags(cmd *cobra.Command) {
 	e.flagsWithJSON(cmd)
 	cmd.Flags().BoolVar(&e.forgets, "forget", false, "erase nothing, and delete a record's or a row's entry from the stop list")
 	cmd.Flags().Uint32Var(&e.revision, "revision", 0, "which revision (default: the newest)")
@@ -103,6 +118,7 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.Flags().StringVar(&e.column, "column", "", "take the column with this `header` out of all records of its table")
 	cmd.Flags().StringVar(&e.table, "table", "", "with --column, the table's `name`, if several have that header")
 	cmd.Flags().Lookup("wait").Usage = "how long to wait for the witnesses and the node's backup"
+
 	cmd.Args = e.checkArgs
 	for _, other := range []string{"forget", "keep-without", "revision", "all-revisions", "with-notices", "again"} {
 		cmd.MarkFlagsMutuallyExclusive("column", other)
@@ -111,17 +127,6 @@ once for personal_data and with --emergency, and otherwise after 14 days.`,
 	cmd.MarkFlagsMutuallyExclusive("forget", "revision")
 	cmd.MarkFlagsMutuallyExclusive("keep-without", "revision")
 	cmd.MarkFlagsMutuallyExclusive("all-revisions", "again")
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if e.forgets {
-			return forget(cmd.Context(), a, &e.Publisher, args)
-		}
-		if cmd.Flags().Changed("all-revisions") && e.allRevisions && !e.keeps {
-			return app.Usage(errors.New("--all-revisions needs the words to look for"), "give them to --keep-without")
-		}
-		e.allRevisions = e.allRevisions && e.keeps
-		return e.withJSON(a, func(a *app.App) error { return e.run(cmd.Context(), a, args) })
-	}
-	return cmd
 }
 
 // checkArgs also says which flags are required, which depends on the others.

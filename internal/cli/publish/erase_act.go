@@ -152,7 +152,8 @@ func (e *eraser) carryOut(ctx context.Context, a *app.App, round *erasureRound) 
 // could not be finished, which verdict says.
 func (e *eraser) end(ctx context.Context, a *app.App, o *office.Office, verdict error) error {
 	begin := time.Now()
-	if e.final || a.Profile().UsesAlliance(e.Root, e.Trust) {
+	isWitnessed := e.final || a.Profile().UsesAlliance(e.Root, e.Trust)
+	if isWitnessed && e.begun.Receipts != nil { // Without them, the node's answer below still waits for the witnesses.
 		if err := e.awaitWitnesses(ctx, a, e.begun.Receipts); err != nil {
 			return app.Unknown(fmt.Errorf("%w: %w", office.ErrNotFinal, err),
 				"ask the operator which witnesses are silent; then run the same command again, which finishes the erasure")

@@ -195,3 +195,51 @@ func TestColumnNeedsItsTable(t *testing.T) {
 	}
 	f.erase("dep/4", "--keep-without", "Handler").exit(t, 0, "The cells under the header")
 }
+
+func TestColumnLeavesCorrectionsByHandKnown(t *testing.T) {
+	for _, field := range []string{"text", "vendor"} {
+		t.Run(field, func(t *testing.T) {
+			f := startFolders(t)
+			f.bareJob(handledRows, mappingFlag(t, handlerAs(field))...).exit(t, 0)
+			f.sign("publish", write(t, ".", "a.yaml", []byte(amending("dep/1", "Reworded.", "summary: It measures sound.")+"provenance: imported_by_city\n"))).exit(t, 0)
+			f.takeBack().exit(t, 0)
+
+			f.away()
+			same := f.bareJob(handledRows)
+			same.exit(t, 0)
+			if strings.Contains(same.out, "erased or private") || strings.Contains(same.out, "Measures noise.") {
+				t.Errorf("the unchanged row is taken for a change:\n%s", same.out)
+			}
+			f.ask("show", "dep/1").exit(t, 0, "It measures sound.")
+			f.wantGone(handlers)
+		})
+	}
+}
+
+func TestColumnNamesItsValuesInOtherTextsAndTheWithdrawnRecords(t *testing.T) {
+	f := startFolders(t)
+	rows := strings.Replace(handledRows, "Compares permits.", "Ask Tobias Marrowgate.", 1)
+	f.bareJob(rows, mappingFlag(t, handlerAs("text"))...).exit(t, 0)
+	f.sign("withdraw", "dep/1", "--reason", "It has ended.").exit(t, 0)
+
+	order := f.takeBack()
+	order.exit(t, 0, "dep/3, revision 1: Tobias Marrowgate", "Withdrawn records")
+	if strings.Contains(order.out, "Quillfeather") {
+		t.Errorf("the order repeats a value that goes:\n%s", order.out)
+	}
+	f.erase("--column=Handlers").exit(t, 1, `"Description"`)
+}
+
+func TestPagesLackAColumnWhenItsOrderEndsAndStillCountItsUpdates(t *testing.T) {
+	f := startFolders(t)
+	f.bareJob(handledRows, mappingFlag(t, handlerAs("text"))...).exit(t, 0)
+	f.bareJob(handledLatest).exit(t, 0)
+	f.takeBack().exit(t, 0)
+
+	for _, page := range []string{"/", "/changes", "/changes?q=Handler", "/records?q=meter"} {
+		if name := regexp.MustCompile(handlers).Find(get(t, f.url+page, 200, "")); name != nil {
+			t.Errorf("%s still shows %s", page, name)
+		}
+	}
+	get(t, f.url, 200, "3 changed")
+}

@@ -107,7 +107,7 @@ func findColumn(v *visit, act office.ErasureAct, marks erasure.Marks) (column *u
 
 func stayingOf(numbered func(subject string) words.Phrase, found *erasure.Found) (all []stayingValue) {
 	for _, s := range found.Staying {
-		all = append(all, stayingValue{numbered(s.Of.Statement.Subject.String()), s.Value})
+		all = append(all, stayingValue{numbered(s.Subject.String()), s.Value})
 	}
 	for _, q := range found.Quotes {
 		all = append(all, stayingValue{numbered(q.Statement.Subject.String()), q.Words})

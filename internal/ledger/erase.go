@@ -114,6 +114,7 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 			return fmt.Errorf("erasing body %x: %w", o.body, err)
 		}
 		l.erasures.Add(1)
+		l.obeyed.Store(max(l.obeyed.Load(), o.notice+1))
 		l.logger.Info("body erased", slog.String("origin", l.origin), slog.Uint64("index", o.notice))
 	}
 	if len(due) > 0 {
@@ -125,6 +126,9 @@ func (l *Ledger) FinishErasures(ctx context.Context) error {
 
 // Erasures counts the bodies that were erased since Open. It tells a backup that there is news although no head is new.
 func (l *Ledger) Erasures() uint64 { return l.erasures.Load() }
+
+// ObeyedSize returns the smallest size of the log that has every notice of erasure which was obeyed since Open.
+func (l *Ledger) ObeyedSize() uint64 { return l.obeyed.Load() }
 
 // AwaitsErasure reports whether the log has a notice of erasure that it has not obeyed yet.
 func (l *Ledger) AwaitsErasure() (awaits bool, err error) {

@@ -111,6 +111,7 @@ type Ledger struct {
 
 	erasing  sync.RWMutex  // held while bodies are erased
 	erasures atomic.Uint64 // see Erasures
+	obeyed   atomic.Uint64 // see ObeyedSize
 
 	finalizing sync.Mutex // held while a final head is stored
 	final      atomic.Pointer[Published]

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cityproof/cityproof/internal/alliance/ticket"
+	"github.com/cityproof/cityproof/internal/answers/index"
 	"github.com/cityproof/cityproof/internal/ledger/pebbledb"
 )
 
@@ -33,5 +34,19 @@ func (c *complaints) saveErasures(ctx context.Context, saveBackup func(context.C
 		c.logger.Debug("an erasure waits for the backup", slog.Any("err", err)) // The backup raises its own alarm.
 		return ticket.IsSaving, nil
 	}
+	if c.site.mayShowErased(context.WithoutCancel(ctx)) {
+		return ticket.IsSaving, nil
+	}
 	return ticket.IsSaved, nil
+}
+
+// mayShowErased reports whether the index of the public pages has not reached an obeyed notice yet.
+func (s *site) mayShowErased(ctx context.Context) (isBehind bool) {
+	err := s.index.Read(ctx, "", func(v *index.View) error {
+		cities, err := v.CitiesByID(ctx)
+		city := cities[s.cfg.City]
+		isBehind = city.Origin == s.origin && city.Size > 0 && (city.Behind || city.Size < s.ledger.ObeyedSize())
+		return err
+	})
+	return isBehind && err == nil // An index that can't be read shows nothing.
 }

@@ -79,12 +79,18 @@ func needsOf(drafts []*draft.Draft, log *History) [][]int {
 		at[d.Subject.String()] = i
 	}
 	needs := make([][]int, len(drafts))
-	for i, d := range drafts { // Between an amendment and the erasure of what it follows, pages would show the words as its change.
+	// Before an erasure, pages would show its words as the change of the amendment that keeps their record. After
+	// that of the newest revision, the record is lost without the amendment.
+	for i, d := range drafts {
 		about := d.Body.GetNotice().GetAbout()
-		if leaf := d.Body.GetNotice().GetErasure().GetLeaf(); leaf != nil && len(about) > 0 {
-			if j, ok := at[about[0]]; ok && bytes.Equal(drafts[j].Base[:], leaf) {
+		leaf := d.Body.GetNotice().GetErasure().GetLeaf()
+		if leaf == nil || len(about) == 0 {
+			continue
+		}
+		if j, ok := at[about[0]]; ok {
+			needs[j] = append(needs[j], i)
+			if bytes.Equal(drafts[j].Base[:], leaf) {
 				needs[i] = append(needs[i], j)
-				needs[j] = append(needs[j], i)
 			}
 		}
 	}

@@ -127,7 +127,11 @@ func (s *sending) noteOrders(ctx context.Context, p *Part) error {
 
 	if erases.Column != nil {
 		e.records = nil // The card has what it needs of them.
-		if err := s.saveTable(ctx, erases.Column.CardAfter(p.Unsigned)); err != nil {
+		card, err := erases.Column.CardAfter(p.Unsigned)
+		if err != nil {
+			return err
+		}
+		if err := s.saveTable(ctx, card); err != nil {
 			return err
 		}
 	}

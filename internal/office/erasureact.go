@@ -130,7 +130,7 @@ func (o *Office) Resume(ctx context.Context, act ErasureAct) (Receipts, error) {
 // These say what an erasure that is in the log still waits for.
 var (
 	ErrNotFinal = errors.New("the notice of erasure is not final yet, so the node still has the text")
-	ErrNotSaved = errors.New("the node's backup may still have the erased text")
+	ErrNotSaved = errors.New("the node's backup or its pages may still have the erased text")
 )
 
 // End waits until the node and its backup lack the texts of an act, and then removes the pending file.
@@ -141,8 +141,8 @@ func (o *Office) End(ctx context.Context, act ErasureAct, wait time.Duration) er
 	return os.Remove(act.Unfinished().PendingFile())
 }
 
-// AwaitErased waits until the node has obeyed its notices of erasure, and has saved its backup since. It
-// always asks once. Its errors wrap ErrNotFinal or ErrNotSaved.
+// AwaitErased waits until the node and its pages have obeyed its notices of erasure, and it has saved its backup
+// since. It always asks once. Its errors wrap ErrNotFinal or ErrNotSaved.
 func (o *Office) AwaitErased(ctx context.Context, wait time.Duration) error {
 	const pause = 250 * time.Millisecond
 	const again = "then run the same command again, which finishes the erasure"

@@ -48,8 +48,8 @@ type Saving string
 // The answers. The sender asks again until it gets IsSaved.
 const (
 	IsErasing Saving = "erasing" // the log still has a text whose erasure is ordered
-	IsSaving  Saving = "saving"  // its backup may still have one
-	IsSaved   Saving = "saved"   // neither has, or the node has no backup
+	IsSaving  Saving = "saving"  // its backup or its pages may still have one
+	IsSaved   Saving = "saved"   // none of them has
 )
 
 // StopListKey is the gRPC metadata key, and the HTTP header, under which a batch names the digest of the stop

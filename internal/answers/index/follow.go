@@ -80,7 +80,7 @@ func (x *Index) step(ctx context.Context, logs []Log, p pace) (more bool, err er
 		more = more || left
 	}
 	if err == nil {
-		err = x.purge(ctx)
+		err = x.purge(ctx, more)
 	}
 	switch {
 	case ctx.Err() != nil:

@@ -219,10 +219,11 @@ func (x *Index) use(f func() error) error {
 
 // purge removes what an erasure left in the text search, in the write-ahead log and in unused parts of pages. That means
 // rewriting the file, so it takes at most a tenth of the time.
-func (x *Index) purge(ctx context.Context) error {
+func (x *Index) purge(ctx context.Context, isBehind bool) error {
 	c, start := x.w, time.Now()
 	defer func() { c.err = nil }()
-	if start.Before(x.purgeAt) || !value[bool](ctx, c, "SELECT due FROM purge") {
+	isRationed := isBehind || x.size() > smallFile
+	if isRationed && start.Before(x.purgeAt) || !value[bool](ctx, c, "SELECT due FROM purge") {
 		return c.err
 	}
 	if x.opts.Room() < 2*x.size() {
@@ -241,13 +242,11 @@ func (x *Index) purge(ctx context.Context) error {
 	if !busy {
 		c.exec(ctx, "DELETE FROM purge")
 	}
-	if x.size() > smallFile {
-		x.purgeAt = start.Add(10 * time.Since(start))
-	}
+	x.purgeAt = start.Add(10 * time.Since(start))
 	return c.err
 }
 
-// smallFile is the size in bytes up to which copying the index is too cheap to ration.
+// smallFile is the size in bytes up to which copying the index is too cheap to ration, once it has caught up.
 const smallFile = 2 << 20
 
 func (x *Index) size() int64 {

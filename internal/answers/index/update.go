@@ -44,7 +44,9 @@ func (w *writer) touchUpdated(ctx context.Context, r *revision) {
 
 // readUpdated returns those in a range of ids, in the order of the log. Of two notices, the first takes a revision.
 func (c *conn) readUpdated(ctx context.Context, first, last int64) (out []updated) {
-	const query = `SELECT x.id, min(t.id), t.value, x.subject, x.operation, ifnull((SELECT json ->> 'source_id' FROM body WHERE id = x.id), ''),
+	const query = `SELECT x.id, min(t.id), t.value, x.subject, x.operation, ifnull((SELECT json ->> 'source_id' FROM body WHERE id = iif(x.erased_by IS NULL, x.id,
+			(SELECT max(id) FROM record_revision WHERE subject = x.subject AND erased_by IS NULL))), ''),
+		EXISTS (SELECT 1 FROM record_revision WHERE subject = x.subject AND x.id IN (id, next_id) AND erased_by IS NOT NULL),
 		EXISTS (SELECT 1 FROM mention_row WHERE id = x.id) OR EXISTS (SELECT 1 FROM tag WHERE id = x.id AND field = 'watch'),
 		(SELECT '[' || group_concat(json) || ']' FROM main.difference WHERE id = x.id AND shown NOT NULL)
 		FROM ` + takenBy + ` AND t.id BETWEEN ?1 AND ?2 AND x.id >= ?1 GROUP BY x.id ORDER BY x.id`
@@ -52,18 +54,23 @@ func (c *conn) readUpdated(ctx context.Context, first, last int64) (out []update
 		var id, notice int64
 		var stem, key, sourceID string
 		var operation declaration.Operation
-		var isWatched bool
+		var isUnread, isWatched bool
 		var stored []byte
-		scan(&id, &notice, &stem, &key, &operation, &sourceID, &isWatched, &stored)
+		scan(&id, &notice, &stem, &key, &operation, &sourceID, &isUnread, &isWatched, &stored)
 		var list []changes.Change
 		if stored != nil && json.Unmarshal(stored, &list) != nil {
 			c.fail(errDamaged)
 		}
 		hash := fnv.New64a()
 		_, _ = hash.Write([]byte(stem)) // It never fails.
-		out = append(out, updated{
-			news.Weigh(subjectOf(key), operation, sourceID, isWatched, list), uint32(id % perCity), uint32(notice % perCity), hash.Sum64(), //nolint:gosec // Both fit.
-		})
+
+		subject := subjectOf(key)
+		r := news.Weigh(subject, operation, sourceID, isWatched, list)
+		isRowKnown := sourceID != "" || subject.Kind == declaration.Deployment || subject.Kind == declaration.Service
+		if isUnread && isRowKnown { // Any other part would count beside its own system.
+			r = r.Unread()
+		}
+		out = append(out, updated{r, uint32(id % perCity), uint32(notice % perCity), hash.Sum64()}) //nolint:gosec // Both fit.
 	}
 	return out
 }

@@ -30,7 +30,7 @@ func (e *eraser) orderColumn(ctx context.Context, a *app.App, o *office.Office) 
 
 	if found.Chosen == nil && e.begun == nil && found.Warnings.Of(erasure.RevisionsUnsearched) == nil {
 		return nil, app.Refused(fmt.Errorf("no public revision of the table %q has a value of the column %q", column.Table, column.Head),
-			"nothing was erased; if its values are in a field, take each out with --keep-without")
+			"nothing was erased; an earlier order may have taken it back already. If its values are in a field, take each out with --keep-without")
 	}
 	if found.Chosen == nil {
 		return round, nil
@@ -46,6 +46,7 @@ func (e *eraser) orderColumn(ctx context.Context, a *app.App, o *office.Office) 
 	}
 	a.Say("%s", a.Fit(found.SayColumn(words.English()).String()))
 	printUnsearched(a, round.plan)
+	e.hasShownChanges = true // Each would repeat a value that is to go.
 	return round, nil
 }
 
@@ -55,7 +56,7 @@ func printStaying(a *app.App, found *erasure.Found) {
 		a.Say("%s", a.Fit(words.English().Text("order.column.staying")))
 	}
 	for _, s := range found.Staying {
-		a.Say("  %s, revision %d: %s", s.Of.Statement.Subject, s.Of.Statement.Revision, term.Line(s.Value))
+		a.Say("  %s, revision %d: %s", s.Subject, s.Revision, term.Line(s.Value))
 	}
 
 	if found.Quotes != nil {

@@ -69,7 +69,7 @@ type Publisher struct {
 	// copying is set by observe. It lists the records itself, and can do nothing about remarks on a
 	// register's blanks.
 	copying bool
-	// hasShownChanges is set by import --update, which has listed them by row.
+	// hasShownChanges is set by a command that has told of them in its own way, as import --update does by row.
 	hasShownChanges bool
 	hasNotedLost    bool
 	hasBegun        bool // a plan's cards may be written, and some of it signed

@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/reflect/protoreflect"
+
 	declarationv1 "github.com/cityproof/cityproof/api/cityproof/declaration/v1"
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
@@ -27,6 +30,49 @@ type FilledField struct {
 	Roles []declarationv1.PartyRole
 	// Language is that of the only text that counts, or "".
 	Language string
+}
+
+// IsOfSites reports whether each place has the field.
+func (f FilledField) IsOfSites() bool { return strings.HasPrefix(f.Path, "deployment.sites.") }
+
+// Keeper is asked about a value of a field, and may change one that is a message. It returns whether the value stays.
+type Keeper func(holder protoreflect.Message, field protoreflect.FieldDescriptor, v protoreflect.Value) (stays bool)
+
+// Keep removes the field's values that do not stay, and the messages that are empty without them.
+func (f FilledField) Keep(body *declarationv1.Body, keep Keeper) {
+	f.keepAt(body.ProtoReflect(), strings.Split(f.Path, "."), keep)
+}
+
+func (f FilledField) keepAt(m protoreflect.Message, steps []string, keep Keeper) {
+	declaration.KeepValues(m, func(field protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+		if string(field.Name()) != steps[0] {
+			return true
+		}
+
+		var message proto.Message
+		if field.Message() != nil {
+			message = v.Message().Interface()
+		}
+		if party, ok := message.(*declarationv1.Party); ok && f.Roles != nil && !slices.Contains(f.Roles, party.GetRole()) {
+			return true
+		}
+		if text, ok := message.(*declarationv1.Text); ok && text.GetLang() != f.Language {
+			return true
+		}
+
+		rest := steps[1:]
+		if len(rest) == 0 && f.Language != "" && field.Message() != nil && field.Message().Name() != "Text" {
+			rest = []string{"texts"}
+			if field.Message().Name() == "Purpose" {
+				rest = []string{"text"}
+			}
+		}
+		if len(rest) > 0 {
+			f.keepAt(v.Message(), rest, keep)
+			return proto.Size(message) > 0
+		}
+		return keep(m, field, v)
+	})
 }
 
 // rolesOf has the role of the parties that a field names.

@@ -38,7 +38,11 @@ type former struct {
 // noticeMark stands for a notice of erasure. It has the reason, because the card is written before the signature,
 // and another order may erase the same revision.
 func noticeMark(notice *declarationv1.Notice) string {
-	return fingerprint(string(notice.GetErasure().GetLeaf()), reasonOf(textOf(notice.GetText())))
+	return leafMark(notice.GetErasure().GetLeaf(), notice)
+}
+
+func leafMark(leaf []byte, ofOrder *declarationv1.Notice) string {
+	return fingerprint(string(leaf), reasonOf(textOf(ofOrder.GetText())))
 }
 
 func (d Decisions) uses() (all []Use) {

@@ -13,10 +13,9 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
-	"github.com/cityproof/cityproof/internal/register/draft"
 )
 
-// This file is the card's part in an order that takes a column back. Package office/erasure finds its values.
+// This file finds a column on the cards, for an order that takes it back. Package office/erasure finds its values.
 
 // The reasons for which FindColumn refuses.
 var (
@@ -43,11 +42,17 @@ type Column struct {
 // must be linked.
 func FindColumn(log Log, tableName, header string) (*Column, error) {
 	var found []*Column
-	var names []string
+	var names, headers []string
 	for _, card := range log.Cards {
 		if tableName != "" && card.Name != tableName && card.As != tableName {
 			continue
 		}
+		for _, f := range card.allUses() {
+			if quoted := fmt.Sprintf("%q", f.Head); !slices.Contains(headers, quoted) {
+				headers = append(headers, quoted)
+			}
+		}
+
 		log.Card = card
 		if column := columnOf(log, header); column.Uses != nil {
 			found = append(found, column)
@@ -56,6 +61,8 @@ func FindColumn(log Log, tableName, header string) (*Column, error) {
 	}
 
 	switch {
+	case found == nil && headers != nil:
+		return nil, fmt.Errorf("%w; the published ones are %s", ErrNoColumn, strings.Join(headers, ", "))
 	case found == nil:
 		return nil, ErrNoColumn
 	case len(found) > 1:
@@ -174,9 +181,9 @@ func (col *Column) IsHeadOf(published string) bool {
 	return slices.ContainsFunc(col.Uses, func(use Use) bool { return use.IsHeadOf(published) })
 }
 
-// WasTakenBy reports whether a notice of erasure is of an earlier order about the column.
-func (col *Column) WasTakenBy(notice *declarationv1.Notice) bool {
-	return col.erased[noticeMark(notice)]
+// WasOrdered reports whether an earlier order about the column has chosen a revision. ofOrder is any of its notices.
+func (col *Column) WasOrdered(leaf []byte, ofOrder *declarationv1.Notice) bool {
+	return col.erased[leafMark(leaf, ofOrder)]
 }
 
 // FirstSaid returns what its row has said of a record that was edited before its first signature, and that first
@@ -189,87 +196,4 @@ func (col *Column) FirstSaid(subject string, first *declarationv1.Body) (row, re
 		return nil, nil
 	}
 	return e.Said.Bodies[at].Body, blindBody(first)
-}
-
-// CardAfter returns the card that goes with an order's numbered drafts. It keeps the column private, and has every
-// later file reviewed.
-func (col *Column) CardAfter(drafts []*draft.Draft) *Card {
-	next := col.c.card.clone()
-	m := next.Sealed()
-	for _, use := range col.Uses {
-		m.Decide(cmp.Or(m.ColumnLike(use.Head), &mapping.Column{Head: use.Head}).Head, false)
-		next.Unseen = slices.DeleteFunc(slices.Clone(next.Unseen), use.isNamed)
-	}
-	if public := m.RowAnswers[mapping.Public]; public.IsFile {
-		public.IsFile = false
-		m.AnswerRows(mapping.Public, public)
-	}
-	next.Mapping = string(m.Format(nil))
-	next.Offered = nil
-	next.rememberUses(col.c.card)
-
-	var marks []string
-	isErased, amendments := map[string]bool{}, map[string]*draft.Draft{}
-	for _, d := range drafts {
-		if notice := d.Body.GetNotice(); notice.GetErasure() != nil {
-			marks = append(marks, noticeMark(notice))
-			isErased[notice.GetAbout()[0]] = true
-		} else {
-			amendments[d.Subject.String()] = d
-		}
-	}
-	next.noteErased(col.Uses[0], marks)
-
-	for _, e := range next.Rows {
-		e.Offers = false
-		if slices.ContainsFunc(col.c.recordsOf(e), func(subject string) bool { return isErased[subject] }) {
-			col.follow(e, amendments)
-		}
-	}
-	return next
-}
-
-func (k *Card) noteErased(use Use, marks []string) {
-	at := slices.IndexFunc(k.Former, func(f former) bool { return f.Use == use })
-	if at < 0 {
-		at = len(k.Former)
-		k.Former = append(k.Former, former{Use: use})
-	}
-	k.Former[at].Erased = union(k.Former[at].Erased, marks)
-}
-
-// follow lets a row go on from the amendments of its records, if it said just what those did. Of any other row
-// the card forgets all cells, as after any erasure, so that its next change needs a tick of its own.
-func (col *Column) follow(e *entry, amendments map[string]*draft.Draft) {
-	base := *e.Said
-	base.Of = slices.Clone(base.Of)
-	base.Columns = maps.Clone(base.Columns)
-	base.Unread = maps.Clone(base.Unread)
-	for _, use := range col.Uses {
-		delete(base.Columns, use.To)
-		delete(base.Unread, use.To)
-		if use.To == mapping.Accountable || use.To == mapping.Office {
-			base.Organisation = ""
-		}
-	}
-
-	after := &pending{Said: &base, After: map[string]uint32{}}
-	isAsPublished := base.Of != nil && base.Group == "" && !base.differsFromRecords()
-	for i, of := range base.Of {
-		r := col.c.bySubject[of.Subject]
-		isAsPublished = isAsPublished && r != nil && r.Stands() && r.Statement.Revision == of.Number
-		if d := amendments[of.Subject]; d != nil {
-			after.After[of.Subject] = of.Number
-			after.Reason = fingerprint(reasonOf(textOf(d.Body.GetReason())))
-			base.Of[i].Number++
-		}
-	}
-
-	switch {
-	case !isAsPublished:
-		e.Said = base.identity()
-		e.Pending = nil
-	case len(after.After) > 0:
-		e.Pending = after
-	}
 }

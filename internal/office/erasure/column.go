@@ -28,11 +28,12 @@ type ColumnQuery struct {
 }
 
 // Staying is a value that stays in the field which a column has filled, because somebody has typed it there or
-// the record needs it.
+// the record needs it, or a name from the column that stands in another text too.
 type Staying struct {
-	// Of is the newest revision that has it.
-	Of    *Revision
-	Value string
+	Subject declaration.Subject
+	// Revision is the newest that has it.
+	Revision uint32
+	Value    string
 }
 
 // columnSearch is one call of FindColumn.
@@ -40,6 +41,7 @@ type columnSearch struct {
 	*search
 	ColumnQuery
 	about map[string][]publication.Published // the notices, by the records that they are about
+	names map[string]bool                    // the values that go, and look like a name
 }
 
 // FindColumn searches all revisions of a table's records. It chooses those that have the column, and the notices
@@ -51,6 +53,7 @@ func FindColumn(ctx context.Context, node *client.Client, q ColumnQuery) (*Found
 	}
 	s := &columnSearch{search: newSearch(ctx, node, log, Query{Marks: q.Marks}), ColumnQuery: q, about: map[string][]publication.Published{}}
 	s.column = q.Column
+	s.names = map[string]bool{}
 	s.readCity(ctx)
 	for _, n := range s.quotes.notices {
 		for _, subject := range n.Body.GetNotice().GetAbout() {
@@ -74,6 +77,7 @@ func FindColumn(ctx context.Context, node *client.Client, q ColumnQuery) (*Found
 	s.Chosen = append(s.Chosen, having...)
 	s.Quotes = slices.DeleteFunc(s.Quotes, func(quote Quote) bool { return quote.IsTaken })
 
+	s.findElsewhere()
 	s.finish()
 	return s.Found, nil
 }
@@ -96,7 +100,7 @@ func (s *columnSearch) searchRecord(ctx context.Context, subject string) (having
 		}
 		for _, value := range removal.staying {
 			if !isListed[value] {
-				s.Staying = append(s.Staying, Staying{r, value})
+				s.Staying = append(s.Staying, Staying{r.Statement.Subject, r.Statement.Revision, value})
 			}
 			isListed[value] = true
 		}
@@ -111,6 +115,9 @@ func (s *columnSearch) searchRecord(ctx context.Context, subject string) (having
 		maps.Copy(gone.facts, before.Facts)
 		for _, text := range removal.texts {
 			texts[text] = true
+			if looksLikeName(text) {
+				s.names[text] = true
+			}
 		}
 	}
 
@@ -180,9 +187,17 @@ func (s *columnSearch) mayBeImports(revisions []*Revision, i int) bool {
 		return news.UpdateOf(n.Body) != "" && n.Index > r.Index && (i+1 == len(revisions) || n.Index < revisions[i+1].Index)
 	})
 
-	// Nobody can tell what is new after an erasure. But an earlier order about this column has left only typed values.
-	isAfterGap := before.Body == nil && (before.ErasedBy == nil || !s.Column.WasTakenBy(before.ErasedBy.Body.GetNotice()))
-	return isOfUpdate || isAfterGap
+	if isOfUpdate || before.Body != nil {
+		return isOfUpdate
+	}
+	if before.ErasedBy == nil {
+		return true
+	}
+
+	// Nobody can tell what is new after an erasure. But an order about this column has left only typed values, except
+	// in the revisions that it was cut off from.
+	notice := before.ErasedBy.Body.GetNotice()
+	return !s.Column.WasOrdered(before.Hash[:], notice) || s.Column.WasOrdered(r.Hash[:], notice)
 }
 
 // typedBeforeSigning says, by their places among valuesIn, which values of a first revision its row never had.
@@ -210,13 +225,28 @@ func (s *columnSearch) typedBeforeSigning(subject string, r *Revision) map[int]b
 
 // SayColumn says what the order about a column does, if it erases all that is chosen.
 func (found *Found) SayColumn(l *words.Language) words.Phrase {
-	revisions, isRecord := 0, map[declaration.Subject]bool{}
+	revisions, withdrawn, isRecord := 0, 0, map[declaration.Subject]bool{}
 	for _, r := range found.Chosen {
-		if r.withoutColumn != nil {
-			revisions++
-			isRecord[r.Statement.Subject] = true
+		if r.withoutColumn == nil {
+			continue
+		}
+		revisions++
+		isRecord[r.Statement.Subject] = true
+		if r.Statement.Operation == declaration.Withdraw && found.isNewest(r) {
+			withdrawn++
 		}
 	}
-	return l.Say("order.column.plan", "column", words.Own(found.column.Head, ""),
+
+	plan := l.Say("order.column.plan", "column", words.Own(found.column.Head, ""),
 		"records", len(isRecord), "versions", revisions, "notices", len(found.Chosen)-revisions)
+	if withdrawn == 0 {
+		return plan
+	}
+	return words.Join(" ", plan, l.Say("order.column.withdrawn", "records", withdrawn))
+}
+
+func (found *Found) isNewest(r *Revision) bool {
+	return !slices.ContainsFunc(found.Revisions, func(other *Revision) bool {
+		return other.Statement.Subject == r.Statement.Subject && other.Index > r.Index
+	})
 }

@@ -21,8 +21,6 @@ import (
 
 // This file takes a column's cells and values out of one revision.
 
-const sitesPath = "deployment.sites."
-
 // value is what a body has in a field that a column fills, or one item of that.
 type value struct {
 	// keys are its texts, or else what it says. It stays the same value while one of them does.
@@ -59,41 +57,10 @@ func (s *columnSearch) valuesLike(body, other *declarationv1.Body) (all []value)
 
 func visitFilled(body *declarationv1.Body, all []importer.FilledField, visit visitor) {
 	for _, filled := range all {
-		steps := strings.Split(filled.Path, ".")
-		visitPath(body.ProtoReflect(), steps, filled, visit)
+		filled.Keep(body, func(holder protoreflect.Message, field protoreflect.FieldDescriptor, v protoreflect.Value) bool {
+			return visit(holder, field, v, value{keys: keysOf(field, v), isOfSite: filled.IsOfSites()})
+		})
 	}
-}
-
-func visitPath(m protoreflect.Message, steps []string, filled importer.FilledField, visit visitor) {
-	declaration.KeepValues(m, func(field protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		if string(field.Name()) != steps[0] {
-			return true
-		}
-
-		var message proto.Message
-		if field.Message() != nil {
-			message = v.Message().Interface()
-		}
-		if party, ok := message.(*declarationv1.Party); ok && filled.Roles != nil && !slices.Contains(filled.Roles, party.GetRole()) {
-			return true
-		}
-		if text, ok := message.(*declarationv1.Text); ok && text.GetLang() != filled.Language {
-			return true
-		}
-
-		rest := steps[1:]
-		if len(rest) == 0 && filled.Language != "" && field.Message() != nil && field.Message().Name() != "Text" {
-			rest = []string{"texts"}
-			if field.Message().Name() == "Purpose" {
-				rest = []string{"text"}
-			}
-		}
-		if len(rest) > 0 {
-			visitPath(v.Message(), rest, filled, visit)
-			return proto.Size(message) > 0
-		}
-		return visit(m, field, v, value{keys: keysOf(field, v), isOfSite: strings.HasPrefix(filled.Path, sitesPath)})
-	})
 }
 
 func keysOf(field protoreflect.FieldDescriptor, v protoreflect.Value) (keys []string) {
@@ -201,7 +168,7 @@ func (s *columnSearch) remove(r *Revision, written map[string]bool, onlyTexts bo
 // takeApart returns the details of a revision's places. If the column fills a field of the places, it also brings
 // them from their files into the draft's body.
 func (s *columnSearch) takeApart(r *Revision, d *draft.Draft, filled []importer.FilledField) (*importer.Details, error) {
-	fillsSites := slices.ContainsFunc(filled, func(f importer.FilledField) bool { return strings.HasPrefix(f.Path, sitesPath) })
+	fillsSites := slices.ContainsFunc(filled, importer.FilledField.IsOfSites)
 	if !fillsSites && !slices.ContainsFunc(r.Body.GetAttachments(), declaration.IsDetails) {
 		return nil, nil
 	}

@@ -47,7 +47,7 @@ type Found struct {
 	Reissued []*Revision
 	// Quotes has those that repeat a part of a chosen one, and are not chosen.
 	Quotes []Quote
-	// Staying has the values that an order about a column leaves in its field.
+	// Staying has the values that an order about a column leaves public.
 	Staying []Staying
 	// Book has the rules of the revisions' duties. It is nil unless they are known.
 	Book     *rulebook.Book

@@ -42,7 +42,7 @@ type Order struct {
 
 // Proposal is what an order will do.
 type Proposal struct {
-	// Drafts has the amendments of the kept records, and the notices. Publish them as one source.
+	// Drafts has the notices, and then the amendments of the kept records. Publish them as one source.
 	Drafts []*draft.Draft
 	Kept   []*Omission
 	// Erased has the order's revisions, and then those of Found.Reissued.
@@ -152,7 +152,8 @@ func (p *Proposal) addDrafts(found *Found, o Order) {
 		p.HidesSystem = p.HidesSystem || absence.Entry{Statement: r.Statement}.MayBeSystem()
 	}
 
-	p.Drafts = slices.Concat(quotes, amendments, notices)
+	// A reader who met an amendment first would see the words as its change.
+	p.Drafts = slices.Concat(quotes, notices, amendments)
 	p.Duties = slices.Compact(slices.Sorted(slices.Values(p.Duties)))
 	p.Columns = slices.Compact(slices.Sorted(slices.Values(p.Columns)))
 }

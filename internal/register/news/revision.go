@@ -66,3 +66,11 @@ func rowOf(subject declaration.Subject, sourceID string) uint64 {
 	_, _ = h.Write([]byte(cmp.Or(strings.TrimPrefix(sourceID, "table:"), subject.String()))) // It never fails.
 	return h.Sum64()
 }
+
+// Unread returns a revision whose changes nobody can tell, because it or the one before it is erased. It counts
+// as changed, and gets no line.
+func (r Revision) Unread() Revision {
+	r.weight = min(r.weight, Counted.weight())
+	r.ifWatched = min(r.ifWatched, Counted.weight())
+	return r
+}

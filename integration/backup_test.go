@@ -324,48 +324,48 @@ func TestI2PilotThatCannotReadItsBackupOnlyServesReaders(t *testing.T) {
 }
 
 func TestLostDataOfALoneNodeComeBackFromItsBackup(t *testing.T) {
-	inMemory(t, func(t *testing.T) {
-		m := lone(t)
-		m.setBackup()
-		kept := "/log" + m.pledge("kept", "open_data")
-		erased := "/log" + m.pledge("secret", "dig_once")
-		m.awaitGoodBackup()
-		copyAll(t, m.a.file("saved"), m.a.file("older"))
-		m.erase("com/2")
-		m.stop()
-		awaitGone(t, []string{"The secret words"}, m.a.file("saved"))
+	testenv.Variant(t)
+	t.Parallel()
+	m := lone(t)
+	m.setBackup()
+	kept := "/log" + m.pledge("kept", "open_data")
+	erased := "/log" + m.pledge("secret", "dig_once")
+	m.awaitGoodBackup()
+	copyAll(t, m.a.file("saved"), m.a.file("older"))
+	m.erase("com/2")
+	m.stop()
+	awaitGone(t, []string{"The secret words"}, m.a.file("saved"))
 
-		origin := m.origin()
-		m.loses("data")
-		m.start()
-		m.answers(kept, http.StatusOK)
-		if _, code, _ := m.get(m, erased); code == http.StatusOK || m.head("/log/checkpoint").Origin != origin {
-			t.Errorf("the erased attachment has status %d, or the log has another name", code)
-		}
-		m.must(0, cityproof, "audit", m.url, "--trust", m.file("node/trust.json"))
+	origin := m.origin()
+	m.loses("data")
+	m.start()
+	m.answers(kept, http.StatusOK)
+	if _, code, _ := m.get(m, erased); code == http.StatusOK || m.head("/log/checkpoint").Origin != origin {
+		t.Errorf("the erased attachment has status %d, or the log has another name", code)
+	}
+	m.must(0, cityproof, "audit", m.url, "--trust", m.file("node/trust.json"))
 
-		// An older backup can't refill it. The restore leaves out what the former node knows to be erased.
-		m.stop()
-		m.loses("data")
-		noError(t, os.RemoveAll(m.a.file("saved")))
-		noError(t, os.Rename(m.a.file("older"), m.a.file("saved")))
-		m.launch()
-		m.says("the backup can't refill them")
-		m.stop()
-		noError(t, os.Rename(m.file("node"), m.file("former")))
-		contains(t, m.restore(0, "--erasures-from", m.file("former")), "Erased texts kept out: 1")
-		m.start()
-		m.answers(kept, http.StatusOK)
-		m.awaitGoodBackup()
-		awaitGone(t, []string{"The secret words"}, m.a.file("saved"), m.file("node"))
+	// An older backup can't refill it. The restore leaves out what the former node knows to be erased.
+	m.stop()
+	m.loses("data")
+	noError(t, os.RemoveAll(m.a.file("saved")))
+	noError(t, os.Rename(m.a.file("older"), m.a.file("saved")))
+	m.launch()
+	m.says("the backup can't refill them")
+	m.stop()
+	noError(t, os.Rename(m.file("node"), m.file("former")))
+	contains(t, m.restore(0, "--erasures-from", m.file("former")), "Erased texts kept out: 1")
+	m.start()
+	m.answers(kept, http.StatusOK)
+	m.awaitGoodBackup()
+	awaitGone(t, []string{"The secret words"}, m.a.file("saved"), m.file("node"))
 
-		// The text is erased without a notice now, and a second restore still takes that log.
-		m.stop()
-		m.loses("")
-		m.restore(0)
-		m.start()
-		m.answers(kept, http.StatusOK)
-	})
+	// The text is erased without a notice now, and a second restore still takes that log.
+	m.stop()
+	m.loses("")
+	m.restore(0)
+	m.start()
+	m.answers(kept, http.StatusOK)
 }
 
 func TestI2MemberGetsWhatNoMirrorHasFromItsBackup(t *testing.T) {

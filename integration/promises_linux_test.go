@@ -208,6 +208,7 @@ func (p *troubledPilot) setClockBack(t *testing.T) {
 // startLoneNode starts a node with further settings. The pilot can't have these without a second server.
 func startLoneNode(t *testing.T, settings map[string]any) *pilotServer {
 	lone := newPlace(t)
+	settings["backup.folder"] = config.NoBackup // Its address is public.
 	noError(t, config.Edit(lone.config, settings))
 	p := newPilot(t)
 	p.dir = lone.nodeDir

@@ -69,7 +69,9 @@ func RestoreNode(ctx context.Context, o Options, scratch string) (lone []*Restor
 		}
 	}
 
-	steps = append(steps, func() error { return o.readdress(cfg) })
+	if o.URL != "" {
+		steps = append(steps, func() error { return o.readdress(cfg) })
+	}
 	if err := o.whileMarked(restoring, steps...); err != nil {
 		return nil, nil, err
 	}

@@ -229,7 +229,7 @@ func TestI2RestoredNodeSignsNothing(t *testing.T) {
 	if size := w.lookAt(p, n, "after the restore"); size != 1 {
 		t.Errorf("size %d is shown, want 1", size)
 	}
-	p.readOnly(n, "put back the newer data, or restore a newer backup")
+	p.readOnly(n, "Nothing is signed until the data reach size 2")
 	n.kill()
 	p.rename(data, data+".old")
 	p.rename(data+".newer", data)

@@ -59,7 +59,7 @@ func TestMissingKeyFileIsRefused(t *testing.T) {
 		file := filepath.Join(p.nodeDir, "keys", name)
 		p.rename(file, file+".away")
 		for _, command := range []string{"run", "check"} {
-			p.refused([]string{name, "safe copy"}, command, "--config", p.config)
+			p.refused([]string{name, "the node's backup"}, command, "--config", p.config)
 		}
 		p.rename(file+".away", file)
 	}

@@ -227,7 +227,7 @@ func TestLoneNodeGoesOnAfterALoss(t *testing.T) {
 	as(reader, 0, "watch", "--once", "--state", "state")
 	old := reader.write("old.json", string(read(t, p.trust)))
 	n.kill()
-	p.must(0, "rm", "-r", "node/data", "node/state")
+	p.must(0, "rm", "-r", "node/data", "node/data-tray", "node/state")
 
 	p.must(0, cityproofNode, "restore", "saved", "--config", p.config, "--after-loss")
 	n = p.start(true)

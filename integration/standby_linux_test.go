@@ -27,6 +27,8 @@ func TestWhicheverMachineWritesKeepsTheOneBackup(t *testing.T) {
 
 	m.loses("")
 	contains(t, unwrap(m.restore(0)), "lacks store")
+	// The backup holds the settings of the machine that wrote last.
+	m.listenOn(m.http, m.grpc)
 	m.start()
 	contains(t, m.must(0, cityproof, "show", "com/1", "--node", m.url, "--trust", m.file("node/trust.json")), "The second words")
 	m.must(0, cityproof, "audit", m.url, "--trust", m.file("node/trust.json"))

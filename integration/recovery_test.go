@@ -385,7 +385,7 @@ func testRottenFilesComeBackFromTheOthers(t *testing.T) {
 	until(t, "the node says what to do", func() bool {
 		_, _, _ = m.get(m, tile)
 		b, err := os.ReadFile(m.file("node.log"))
-		return err == nil && strings.Contains(string(b), "is damaged") && strings.Contains(string(b), "all comes back from the mirrors")
+		return err == nil && strings.Contains(string(b), "is damaged") && strings.Contains(string(b), "or in an alliance from the mirrors")
 	})
 	m.kill()
 	if err := os.Rename(data, data+".damaged"); err != nil {

@@ -39,7 +39,7 @@ func TestHelpListsEachCommandOnceInAGroup(t *testing.T) {
 }
 
 func TestFirstHelpIsShortAndHasEachTask(t *testing.T) {
-	for program, tasks := range map[string]string{"cityproof": "publish withdraw filing approve reveal erase verify", "cityproof-node": "pilot run backup restore"} {
+	for program, tasks := range map[string]string{"cityproof": "publish withdraw filing approve reveal erase verify", "cityproof-node": "pilot run set-backup restore"} {
 		help := runLine(t, program, "--help")
 		help.exit(t, 0, "Examples:", "The manual", `"`+program+` commands" lists all`)
 		listed := commandsIn(help.out)

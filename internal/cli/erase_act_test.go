@@ -161,7 +161,7 @@ func TestErasureEndsOnlyWhenTheNodeSaysThatItIsSaved(t *testing.T) {
 	c.declare(meter("a", "A", "For Jan Visser."))
 	direct := c.town
 
-	for answer, says := range map[string]string{`"erasing"`: "not final yet", `"saving"`: "backup may still have", `""`: "upgrade the node"} {
+	for answer, says := range map[string]string{`"erasing"`: "not final yet", `"saving"`: "backup or its pages may still have", `""`: "upgrade the node"} {
 		c.town = direct.through(func(w http.ResponseWriter, r *http.Request, node http.Handler) {
 			if !strings.HasSuffix(r.URL.Path, "/tray") {
 				node.ServeHTTP(w, r)
@@ -269,7 +269,7 @@ func TestErasureTakesOffWhatCannotHoldTheMark(t *testing.T) {
 	write(t, c.dir, "cityproof.yaml", []byte("language: en\ncountry: NL\ncontact: office@town.example\n"))
 	c.erase(nil, erase).exit(t, 0, "WITHOUT these files", "calls.xlsx", "windows.csv", "b%C3%A9rta", "berta.quillfeather@", "dep/1: photo.png", "contact: office@")
 
-	if public := c.publicWith("(?i)quillfeather|PK"+`\x03`); public != nil {
+	if public := c.publicWith("(?i)quillfeather|PK" + `\x03`); public != nil {
 		t.Errorf("the name or the workbook is in %q", public)
 	}
 	if kept := c.publicWith(`\{"by": "\[…\]", "at": 4\}`); !slices.Equal(kept, []string{"dep/1@2"}) {

@@ -241,5 +241,5 @@ func TestPagesLackAColumnWhenItsOrderEndsAndStillCountItsUpdates(t *testing.T) {
 			t.Errorf("%s still shows %s", page, name)
 		}
 	}
-	get(t, f.url, 200, "3 changed")
+	get(t, f.url+"/changes", 200, "3 changed")
 }

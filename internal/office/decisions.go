@@ -124,7 +124,7 @@ func (o *Office) Column(ctx context.Context, table, header string) (*update.Colu
 	if err != nil {
 		return nil, err
 	}
-	log := update.Log{Records: city.Records, Revision: city.Revision, Cards: cards}
+	log := update.Log{Records: city.Records, Revision: city.Revision, Attachment: city.Attachment, Cards: cards}
 	if err := update.Link(log); err != nil {
 		return nil, err
 	}

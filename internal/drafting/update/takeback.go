@@ -34,8 +34,9 @@ type Column struct {
 	Mapping *mapping.Mapping
 
 	c       *comparison
-	entries map[string]*entry // by the subjects of their records
-	erased  map[string]bool   // see former.Erased
+	entries map[string]*entry     // by the subjects of their records
+	erased  map[string]bool       // see former.Erased
+	rows    map[string]*candidate // by the subjects of their own records
 }
 
 // FindColumn returns the column with a header. tableName may be empty if only one table has it. The log's cards
@@ -72,6 +73,7 @@ func FindColumn(log Log, tableName, header string) (*Column, error) {
 	case !found[0].c.card.IsVouched:
 		return nil, ErrUnconfirmedCard
 	}
+	found[0].readRows()
 	return found[0], nil
 }
 

@@ -18,6 +18,24 @@ import (
 
 // This file makes a card forget a column that is taken back, and nothing else.
 
+// readRows reads all that CardAfter needs of the log, which may be out of reach by then. A row that can't be read
+// holds no order up, and the card forgets its cells.
+func (col *Column) readRows() {
+	col.rows = map[string]*candidate{}
+	for _, e := range col.c.card.Rows {
+		if !e.isLinked {
+			continue
+		}
+		row, err := col.c.candidateOf(e)
+		if err != nil || row.record.Body == nil || row.isBaseErased {
+			continue
+		}
+		if _, err := col.c.sitesOf(row.record); err == nil {
+			col.rows[e.Subject] = row
+		}
+	}
+}
+
 // CardAfter returns the card that goes with an order's numbered drafts. It keeps the column private, and has every
 // later file reviewed.
 func (col *Column) CardAfter(drafts []*draft.Draft) (*Card, error) {
@@ -69,16 +87,12 @@ func (k *Card) noteErased(use Use, marks []string) {
 }
 
 // follow lets a row go on as if its file had never had the column. So a correction by hand is still known as one.
-func (col *Column) follow(e *entry, amendments map[string]*draft.Draft) error {
-	c := col.c
-	row, err := c.candidateOf(e)
-	if err != nil {
-		return err
-	}
+func (col *Column) follow(e *entry, amendments map[string]*draft.Draft) (err error) {
+	c, row := col.c, col.rows[e.Subject]
 	e.Pending = nil
-	fillsSites := slices.ContainsFunc(col.filledIn(row.record.Body), importer.FilledField.IsOfSites)
-	if row.record.Body == nil || row.isBaseErased || fillsSites { // The mark of a place can't be taken apart.
-		e.Said = col.withoutUses(row.base).identity()
+	// The mark of a place can't be taken apart.
+	if row == nil || slices.ContainsFunc(col.filledIn(row.record.Body), importer.FilledField.IsOfSites) {
+		e.Said = col.withoutUses(e.Said).identity()
 		return nil
 	}
 

@@ -277,13 +277,16 @@ func TestI2NodeFromASnapshotSignsNothing(t *testing.T) {
 		before := sumsIn(t, saved)
 
 		contains(t, m.must(1, cityproofNode, "run", "--config", m.config()), "entries that this node lacks", "cityproof-node restore")
-		contains(t, m.must(1, cityproofNode, "set-backup", m.a.file("other"), "--dir", m.file("node")), "cityproof-node restore")
+		for _, other := range []string{m.a.file("other"), "none"} {
+			contains(t, m.must(1, cityproofNode, "set-backup", other, "--dir", m.file("node")), "cityproof-node restore")
+		}
 
 		// Without its backup it can't tell, so it waits.
 		noError(t, os.Rename(saved, saved+".away"))
 		m.launch()
 		m.says("can't read its backup")
 		m.declare(3, 0)
+		contains(t, m.must(1, cityproofNode, "set-backup", saved, "--dir", m.file("node")), "mount its disk")
 		noError(t, os.Rename(saved+".away", saved))
 		if code := m.awaitExit(); code != 1 {
 			t.Errorf("once it can read the backup, the node ends with exit code %d", code)
@@ -304,7 +307,10 @@ func TestI2PilotThatCannotReadItsBackupOnlyServesReaders(t *testing.T) {
 
 		for i, wayOut := range []func(){
 			func() { noError(t, os.Rename(saved+".away", saved)) },
-			func() { p.must(0, cityproofNode, "set-backup", saved, "--dir", p.dir) },
+			func() {
+				saved = p.file("another")
+				p.must(0, cityproofNode, "set-backup", saved, "--dir", p.dir)
+			},
 			func() { p.must(0, cityproofNode, "set-backup", "none", "--dir", p.dir) },
 		} {
 			p.stop()
@@ -497,5 +503,23 @@ func TestPilotRestoredFromAnArchiveBeginsItsSavedLogsAnew(t *testing.T) {
 			p.await("/en/records/nl-dorp/not/1", "bridges")
 			p.await("/en/records/nl-veen/not/1", "dikes")
 		}
+	})
+}
+
+func TestCheckNamesTheEntriesThatAStoppedNodeHasNotSaved(t *testing.T) {
+	inMemory(t, func(t *testing.T) {
+		m := lone(t)
+		m.setBackup()
+		m.pledge("first", "open_data")
+		m.awaitGoodBackup()
+		m.stop()
+		copyAll(t, m.a.file("saved"), m.a.file("older"))
+
+		m.start()
+		m.pledge("second", "dig_once")
+		m.stop()
+		noError(t, os.RemoveAll(m.a.file("saved")))
+		noError(t, os.Rename(m.a.file("older"), m.a.file("saved")))
+		contains(t, unwrap(m.must(1, cityproofNode, "check-backups", "--dir", m.file("node"))), "the backup lacks")
 	})
 }

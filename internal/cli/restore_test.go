@@ -144,3 +144,19 @@ func TestAnOrderIsSentAgainAlthoughTheRestoreHasKeptItsTextOut(t *testing.T) {
 		})
 	}
 }
+
+func TestAKeptRecordIsSentAgainWithItsRewrittenFile(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	c := newLossyTown(t)
+	c.running("publish", func(t *testing.T) {
+		write(t, c.dir, "letter.txt", []byte("Dear Mrs Thistlewick"))
+		c.declare(camerasWith("attachments: [letter.txt]"))
+	})
+	c.loses(func(t *testing.T) { c.erase(nil, "dep/1 --yes --keep-without Thistlewick").exit(t, 0) }).exit(t, 0)
+
+	c.running("resend", func(t *testing.T) {
+		c.ask("resend", c.dir, "--key", c.key, "--yes").exit(t, 0)
+		c.ask("show", "dep/1").exit(t, 0, "They film the square.")
+	})
+}

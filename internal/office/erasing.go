@@ -124,6 +124,9 @@ func (s *sending) noteOrders(ctx context.Context, p *Part) error {
 	if e.notices == nil || s.SkipsStopList {
 		return nil
 	}
+	if err := saveRewritten(p); err != nil {
+		return err
+	}
 
 	if erases.Column != nil {
 		e.records = nil // The card has what it needs of them.
@@ -138,6 +141,25 @@ func (s *sending) noteOrders(ctx context.Context, p *Part) error {
 	list, _ := s.noteErasing(ctx, cmp.Or(s.Home, p.Folder), e) // The exchange has warned.
 	s.plan.stops = list
 	return s.recheck(ctx)
+}
+
+// saveRewritten writes the files that an order has made for its kept records beside its receipts. No other copy
+// exists, and Resend needs one after a restore.
+func saveRewritten(p *Part) error {
+	if p.Erases == nil {
+		return nil
+	}
+	for _, d := range p.Unsigned {
+		for _, file := range d.Files {
+			if file.Content == nil {
+				continue
+			}
+			if err := writePublic(fmt.Sprintf("%s.%.4x.attachment", p.Name, file.SHA256), file.Content); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // GiveWords puts on the stop list the words that were erased from a record earlier.

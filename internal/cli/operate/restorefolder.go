@@ -116,7 +116,7 @@ func sayRekeyed(a *app.App, m rescue.Rekeyed, start string) {
 	a.Say("- Start the node, which then fetches its log: %s", start)
 	if m.IsWitness {
 		say("It is a witness, so the root holders sign a new root.json. Its draft comes from:")
-		a.Say("  cityproof alliance next-root --update %s", m.City)
+		a.Say("  cityproof alliance next-root --update %s --root %s", m.City, app.ShellWord(m.Root))
 	}
 	say("Officers send what was not final yet with cityproof resend, and confirm each table's card at its next import.")
 }

@@ -122,19 +122,17 @@ func (b *backupFlags) apply(ctx context.Context, a *app.App, dir string) error {
 	return b.setUp(ctx, a, dir)
 }
 
-// decline saves the operator's no. The sheet stays valid, for what is saved and for a later folder.
 func decline(a *app.App, dir string) error {
-	file := backup.ConfigFile(dir)
-	before, err := config.LoadFile(file)
-	if err == nil {
-		err = config.Edit(file, map[string]any{"backup.folder": config.NoBackup})
+	former, err := backup.Decline(dir)
+	if errors.As(err, new(*office.Error)) {
+		return err
 	}
 	if err != nil {
 		return app.Refused(fmt.Errorf("saving the settings: %w", err), "mend this and run the same command again")
 	}
 
-	if before.Backup.Folder != "" {
-		a.Note("%s", term.Hang("warning: ", "the backup in "+before.Backup.Folder+" stays as it is, and no erasure reaches it any more. Delete it once you don't need it.", a.Width()))
+	if former != "" {
+		a.Note("%s", term.Hang("warning: ", "the backup in "+former+" stays as it is, and no erasure reaches it any more. Delete it once you don't need it.", a.Width()))
 	}
 	return nil
 }

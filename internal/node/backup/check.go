@@ -139,7 +139,29 @@ func (c *check) checkLogs(ctx context.Context) rescue.Finding {
 	if err != nil {
 		return rescue.Unreadable(partLogs, err)
 	}
-	return c.Inspector.Logs(ctx, dir, c.store.list.Logs)
+	found := c.Inspector.Logs(ctx, dir, c.store.list.Logs)
+	unsaved := c.countUnsaved(dir)
+	switch {
+	case found.State != rescue.Good || unsaved == 0:
+	case isRunning(c.store.dir): // A busy node is always a little ahead.
+		found.Text += fmt.Sprintf(". Entries that the running node has signed since: %d", unsaved)
+	default:
+		found.State = rescue.Incomplete
+		found.Text = fmt.Sprintf("entries that the node has signed, and the backup lacks: %d. Start the node, which saves them", unsaved)
+	}
+	return found
+}
+
+// countUnsaved goes by what the states of the node's logs have signed last.
+func (c *check) countUnsaved(dir string) (entries uint64) {
+	heads, _ := rescue.ReadSavedHeads(dir) // The inspector reports that.
+	for _, m := range membersOf(c.cfg) {
+		saved := heads[rescue.LogID(m)].Newest()
+		if last, err := lastSigned(m); err == nil && last.Origin == saved.Origin && last.Size > saved.Size {
+			entries += last.Size - saved.Size
+		}
+	}
+	return entries
 }
 
 // checkComplaints is not needed while neither the node nor the backup has any.

@@ -157,14 +157,14 @@ func (r *Runner) stepFor(part string, err error) string {
 	if remedy := owner.Remedy(err); remedy != "" {
 		return remedy
 	}
-	another := fmt.Sprintf("give the node an empty folder: cityproof-node set-backup FOLDER --dir %s", Home(r.first))
+	another := fmt.Sprintf("give the node another, empty folder: cityproof-node set-backup FOLDER --dir %s", Home(r.first))
 	switch {
 	case errors.Is(err, rescue.ErrAhead):
 		return "The node stops, and replaces nothing in it."
 	case errors.Is(err, errOtherNode):
 		return "Stop one of the two for good. If it has logs of its own, " + another
 	case errors.Is(err, errNoList), part == wholeFolder && errors.Is(err, os.ErrNotExist):
-		return "Mount its disk. If that is gone for good, " + another
+		return "Mount its disk. If that is gone for good, " + ifNeverPutBack + " " + another
 	case errors.Is(err, errOtherSigner), errors.Is(err, errListDamaged):
 		return "Mount the right disk, or keep this folder and " + another
 	case errors.As(err, new(*rescue.UnreadError)):

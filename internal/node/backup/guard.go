@@ -24,6 +24,9 @@ import (
 // answerTimeout is how long a node that starts waits for the disk of its backup.
 const answerTimeout = 15 * time.Second
 
+// ifNeverPutBack stands before each advice to leave a backup with which the node can't be compared.
+const ifNeverPutBack = "and you are sure that this server was never put back to an older copy,"
+
 // ErrReadable ends Run for a node that could not read its backup at its start, and can now. It then opens its logs again.
 var ErrReadable = errors.New("the backup can be read again, or the settings name another")
 
@@ -159,12 +162,7 @@ func (r *Runner) WithLog(ctx context.Context, m config.Member, head checkpoint.C
 // states have signed last. A folder that can't be read tells it nothing.
 func checkNotAhead(cfg *config.Config, dir, signer string) error {
 	heads, _ := savedHeads(dir, signer) // The states are read later, so they are no older.
-	all := cfg
-	if withTowns, err := cfg.WithCities(); err == nil {
-		all = withTowns
-	}
-
-	for _, m := range all.Members {
+	for _, m := range membersOf(cfg) {
 		saved := heads[rescue.LogID(m)]
 		if !isBehind(cfg, m, saved.Newest()) {
 			continue
@@ -177,11 +175,23 @@ func checkNotAhead(cfg *config.Config, dir, signer string) error {
 	return nil
 }
 
+// membersOf includes a pilot's towns, if they can be read.
+func membersOf(cfg *config.Config) []config.Member {
+	if withTowns, err := cfg.WithCities(); err == nil {
+		return withTowns.Members
+	}
+	return cfg.Members
+}
+
+func lastSigned(m config.Member) (checkpoint.Checkpoint, error) {
+	note, _ := signingkey.ReadLastSigned(m.State) // It may be lost.
+	return checkpoint.Unverified(note)
+}
+
 // isBehind reports whether a member's state contradicts a head, or ends before it. One that has signed nothing, or
 // that is a standby's, says nothing.
 func isBehind(cfg *config.Config, m config.Member, head checkpoint.Checkpoint) bool {
-	note, _ := signingkey.ReadLastSigned(m.State) // It may be lost.
-	last, err := checkpoint.Unverified(note)
+	last, err := lastSigned(m)
 	if err != nil || head.Size == 0 || isStandby(cfg) {
 		return false
 	}

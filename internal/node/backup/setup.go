@@ -198,11 +198,32 @@ func SetUp(ctx context.Context, o Setup) (lacks, err error) {
 	return s.saveFirst(ctx, cfg), nil
 }
 
-// checkFormer refuses to leave a backup that is ahead of the node, and to end the sheet of a copy that stands in for a
-// damaged file.
+// Decline saves that the node in dir shall have no backup, and returns the folder that it had. It refuses to leave a
+// backup that is ahead of the node. The sheet stays valid, for what is saved and for a later folder.
+func Decline(dir string) (former string, _ error) {
+	file := ConfigFile(dir)
+	cfg, err := config.LoadFile(file)
+	if err != nil {
+		return "", err
+	}
+
+	if signer, err := readSigner(cfg); err == nil && cfg.Backup.Folder != "" {
+		if err := checkNotAhead(cfg, cfg.Backup.Folder, nameOf(signer.Public())); err != nil {
+			return "", err
+		}
+	}
+	return cfg.Backup.Folder, config.Edit(file, map[string]any{"backup.folder": config.NoBackup})
+}
+
+// checkFormer refuses to leave a backup that is ahead of the node, to begin anew in place of one that may only be
+// unmounted, and to end the sheet of a copy that stands in for a damaged file.
 func (o Setup) checkFormer(ctx context.Context, cfg *config.Config, s *saver) error {
 	if cfg.Backup.Folder == "" || s.needSigner(cfg) != nil {
 		return nil //nolint:nilerr // change makes a new key, or reports this one.
+	}
+	if resolved(cfg.Backup.Folder) == resolved(o.Folder) && !IsFolder(o.Folder) {
+		return office.Refusal.Of(fmt.Errorf("the node's backup should be in %s, and is not there", o.Folder),
+			"nothing was changed; mount its disk. If that is gone for good, "+ifNeverPutBack+" name another folder")
 	}
 	if err := checkNotAhead(cfg, cfg.Backup.Folder, nameOf(s.signer.Public())); err != nil || !o.NewSheet {
 		return err

@@ -29,17 +29,6 @@ func (m *member) saveAsEarlierRelease(dir string) {
 	m.start()
 }
 
-// head returns the root and size that a node has published.
-func (p *place) head(n *process) (root string, size uint64) {
-	p.t.Helper()
-	s := &stranger{p.t.Context(), n.http + "/log"}
-	tree, err := s.checkpoint(p.vkey())
-	if err != nil {
-		p.t.Fatal(err)
-	}
-	return tree.Hash.String(), uint64(tree.N)
-}
-
 func TestSetBackupReplacesTheBackupOfAnEarlierRelease(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()

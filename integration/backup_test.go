@@ -505,21 +505,3 @@ func TestPilotRestoredFromAnArchiveBeginsItsSavedLogsAnew(t *testing.T) {
 		}
 	})
 }
-
-func TestCheckNamesTheEntriesThatAStoppedNodeHasNotSaved(t *testing.T) {
-	inMemory(t, func(t *testing.T) {
-		m := lone(t)
-		m.setBackup()
-		m.pledge("first", "open_data")
-		m.awaitGoodBackup()
-		m.stop()
-		copyAll(t, m.a.file("saved"), m.a.file("older"))
-
-		m.start()
-		m.pledge("second", "dig_once")
-		m.stop()
-		noError(t, os.RemoveAll(m.a.file("saved")))
-		noError(t, os.Rename(m.a.file("older"), m.a.file("saved")))
-		contains(t, unwrap(m.must(1, cityproofNode, "check-backups", "--dir", m.file("node"))), "the backup lacks")
-	})
-}

@@ -153,6 +153,21 @@ func TestErasureIsFinishedByTheSameCommandAfterAKillAtAnyRequest(t *testing.T) {
 	}
 }
 
+// answeringSaved returns the town behind a proxy that replaces the tray's answer "saved".
+func (c *town) answeringSaved(answer string) *town {
+	return c.through(func(w http.ResponseWriter, r *http.Request, node http.Handler) {
+		if !strings.HasSuffix(r.URL.Path, "/tray") {
+			node.ServeHTTP(w, r)
+			return
+		}
+		got := httptest.NewRecorder()
+		r.Header.Del("Accept-Encoding")
+		node.ServeHTTP(got, r)
+		w.WriteHeader(got.Code)
+		_, _ = io.Copy(w, bytes.NewReader(bytes.ReplaceAll(got.Body.Bytes(), []byte(`"saved":"saved"`), []byte(`"saved":`+answer))))
+	})
+}
+
 func TestErasureEndsOnlyWhenTheNodeSaysThatItIsSaved(t *testing.T) {
 	testenv.Variant(t)
 	t.Parallel()
@@ -162,17 +177,7 @@ func TestErasureEndsOnlyWhenTheNodeSaysThatItIsSaved(t *testing.T) {
 	direct := c.town
 
 	for answer, says := range map[string]string{`"erasing"`: "not final yet", `"saving"`: "backup or its pages may still have", `""`: "upgrade the node"} {
-		c.town = direct.through(func(w http.ResponseWriter, r *http.Request, node http.Handler) {
-			if !strings.HasSuffix(r.URL.Path, "/tray") {
-				node.ServeHTTP(w, r)
-				return
-			}
-			got := httptest.NewRecorder()
-			r.Header.Del("Accept-Encoding")
-			node.ServeHTTP(got, r)
-			w.WriteHeader(got.Code)
-			_, _ = io.Copy(w, bytes.NewReader(bytes.ReplaceAll(got.Body.Bytes(), []byte(`"saved":"saved"`), []byte(`"saved":`+answer))))
-		})
+		c.town = direct.answeringSaved(answer)
 		c.erase(nil, "dep/1 --yes --keep-without Visser --wait 1ms").exit(t, 3, says, "same command again")
 	}
 

@@ -160,3 +160,24 @@ func TestAKeptRecordIsSentAgainWithItsRewrittenFile(t *testing.T) {
 		c.ask("show", "dep/1").exit(t, 0, "They film the square.")
 	})
 }
+
+func TestAnErasureThatARestoreHasCutOffAsksForItsReceiptsFirst(t *testing.T) {
+	testenv.Variant(t)
+	t.Parallel()
+	const order = "dep/1 --yes --keep-without Thistlewick"
+	c := newLossyTown(t)
+	c.running("publish", func(*testing.T) {
+		c.declare(strings.Replace(towntest.Cameras(), "They film the square.", "They film the square for Thistlewick.", 1))
+	})
+	c.loses(func(t *testing.T) {
+		c.town = c.answeringSaved(`"saving"`)
+		c.erase(nil, order+" --wait 1ms").exit(t, 3)
+	}).exit(t, 0)
+
+	c.running("resend", func(t *testing.T) {
+		c.erase(nil, order).exit(t, 1, "cityproof resend")
+		c.ask("resend", c.dir, "--key", c.key, "--yes").exit(t, 0)
+		c.erase(nil, order).exit(t, 0)
+		c.ask("show", "dep/1").exit(t, 0, "They film the square for […]")
+	})
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/cityproof/cityproof/internal/ledger/mirrorstore"
 	"github.com/cityproof/cityproof/internal/node/backup"
 	"github.com/cityproof/cityproof/internal/node/federation"
+	"github.com/cityproof/cityproof/internal/node/folder"
 	"github.com/cityproof/cityproof/internal/node/rescue"
 	"github.com/cityproof/cityproof/internal/node/wake"
 	"github.com/cityproof/cityproof/internal/tlog/checkpoint"
@@ -79,6 +80,12 @@ func (m *member) vkeys() []string { return slices.Concat(m.signer.VKeys(), m.sig
 // checkSavedHead returns rescue.ErrAhead if the log lacks savedHead, and does not know that it has lost anything.
 func (m *member) checkSavedHead(ctx context.Context) error {
 	saved := m.savedHead()
+	if m.cfg.Root == "" && saved.Origin != "" { // A restore may have renamed the log, and added nothing to it yet.
+		if trust, err := folder.ReadTrust(m.cfg.Trust); err == nil && !trust.Continues(saved.Origin) {
+			return rescue.Ahead(rescue.LogID(m.cfg), saved)
+		}
+	}
+
 	willAskWitnesses := m.stateLost || m.shared != nil && m.shared.askFirst
 	if saved.Size == 0 || willAskWitnesses {
 		return nil

@@ -117,6 +117,10 @@ func (o *Office) Resume(ctx context.Context, act ErasureAct) (Receipts, error) {
 		return Receipts{}, nil
 	}
 
+	if err := o.checkNotLost(ctx, act); err != nil {
+		return Receipts{}, err
+	}
+
 	plan, err := o.Prepare(ctx, source)
 	if errors.Is(err, errNothingSigned) {
 		return Receipts{}, nil
@@ -125,6 +129,20 @@ func (o *Office) Resume(ctx context.Context, act ErasureAct) (Receipts, error) {
 		return Receipts{}, err
 	}
 	return o.Send(ctx, plan, nil)
+}
+
+// checkNotLost refuses an act whose receipts the log lacks. Only those still have the texts of its kept records.
+func (o *Office) checkNotLost(ctx context.Context, act ErasureAct) error {
+	begun, err := act.Begun()
+	if begun == nil {
+		return err
+	}
+	lost, err := FindLost(ctx, o.Node, begun.Receipts)
+	if len(lost) == 0 || err != nil {
+		return err
+	}
+	return refusal(errors.New("the log has lost a part of this erasure, as after a restore"),
+		"run cityproof resend, and then the same command again, which finishes the erasure")
 }
 
 // These say what an erasure that is in the log still waits for.

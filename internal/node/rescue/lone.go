@@ -3,6 +3,7 @@ package rescue
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -142,7 +143,15 @@ func (r *loneRestore) eraseAgain(ctx context.Context, data ledger.Offline) (next
 	verify := func(got *receipt.Receipt) *receipt.Verdict {
 		return orNil(receipt.Verify(got, r.trust.WithoutPolicy()))
 	}
-	later, err := officers.readReceipts(verify)
+	publishers := func(string) (keys []ed25519.PublicKey) {
+		for _, p := range r.trust.Publishers {
+			if p.ToSize == nil {
+				keys = append(keys, p.Key)
+			}
+		}
+		return keys
+	}
+	later, err := officers.readReceipts(verify, publishers)
 	if err != nil {
 		return 0, err
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -280,8 +281,15 @@ func (r *pilotRestore) learn(context.Context) (err error) {
 			}
 		}
 		return nil
-	})
+	}, r.officersOf)
 	return err
+}
+
+func (r *pilotRestore) officersOf(city string) []ed25519.PublicKey {
+	if m := r.roster.Member(city); m != nil {
+		return m.Officers()
+	}
+	return nil
 }
 
 // plan makes the new keys of each log. An origin keeps its host, which also names the log's witness.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"math"
@@ -19,11 +20,12 @@ import (
 	"github.com/cityproof/cityproof/internal/office"
 	"github.com/cityproof/cityproof/internal/office/profile"
 	"github.com/cityproof/cityproof/internal/register/declaration"
+	"github.com/cityproof/cityproof/internal/tlog/proof"
 )
 
 // readReceipts returns the verified receipts that the options name, in the order of their entries. verify
-// returns nil for one of another log.
-func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict) (all []proven, err error) {
+// returns nil for one of another log. officers returns the keys of a city's officers.
+func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict, officers func(city string) []ed25519.PublicKey) (all []proven, err error) {
 	for _, path := range o.Receipts {
 		before, unproven := len(all), 0
 		files, err := office.ReceiptsIn(path)
@@ -34,7 +36,7 @@ func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict) (a
 			var v *receipt.Verdict
 			r, err := office.ReadReceipt(file)
 			if err == nil {
-				v = verify(r)
+				v = cmp.Or(verify(r), signedErasure(r, officers))
 			}
 			if v == nil || v.Statement == nil {
 				unproven++
@@ -54,6 +56,32 @@ func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict) (a
 	}
 	slices.SortStableFunc(all, func(a, b proven) int { return cmp.Compare(a.Index, b.Index) })
 	return all, nil
+}
+
+// signedErasure returns the notice of erasure in a receipt if a known officer has signed it, and otherwise nil. So
+// her order counts although a backup from before an earlier restore does not know the log in which it stands.
+func signedErasure(r *receipt.Receipt, officers func(city string) []ed25519.PublicKey) *receipt.Verdict {
+	signed, err := declaration.ParseSigned(r.Statement)
+	if err != nil || sha256.Sum256(r.Body) != signed.Statement.BodySHA256 {
+		return nil
+	}
+	body, _, err := signed.Statement.ReadBody(r.Body)
+	if err != nil || signed.Statement.Erasure(body) == nil {
+		return nil
+	}
+
+	keys := officers(signed.Statement.City)
+	err = signed.Envelope.Verify(func(id declaration.KeyID) (ed25519.PublicKey, bool) {
+		at := slices.IndexFunc(keys, func(key ed25519.PublicKey) bool { return declaration.KeyIDOf(key) == id })
+		if at < 0 {
+			return nil, false
+		}
+		return keys[at], true
+	})
+	if err != nil {
+		return nil
+	}
+	return &receipt.Verdict{Statement: signed.Statement, Body: body, Index: r.Proof.Index, Leaf: proof.LeafHash(r.Statement)}
 }
 
 // hasDecisions reports whether a folder has cards or a stop list. Keeping something private leaves no receipt.

@@ -22,7 +22,7 @@ func SaveAsEarlierRelease(t testing.TB, file, dir string) {
 	must(t, os.CopyFS(filepath.Join(dir, "data"), os.DirFS(m.Data)))
 	trust, err := os.ReadFile(m.Trust)
 	must(t, err)
-	must(t, os.WriteFile(filepath.Join(dir, "trust.json"), trust, 0o600))
+	must(t, os.WriteFile(filepath.Join(dir, "trust.json"), trust, 0o600)) //nolint:gosec // the test's own folder
 	SaveTrayAsEarlierRelease(t, m, dir)
 }
 
@@ -37,6 +37,6 @@ func SaveTrayAsEarlierRelease(t testing.TB, m config.Member, dir string) {
 		must(t, os.CopyFS(cardfile.InTray(saved, m.City).Path, os.DirFS(cards)))
 	}
 	if list, err := os.ReadFile(stopfile.InTray(m.Tray, m.City).Path); err == nil {
-		must(t, os.WriteFile(stopfile.InTray(saved, m.City).Path, list, 0o600))
+		must(t, os.WriteFile(stopfile.InTray(saved, m.City).Path, list, 0o600)) //nolint:gosec // the test's own folder
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cityproof/cityproof/internal/testkit/testenv"
+	"github.com/cityproof/cityproof/internal/testkit/towntest"
 )
 
 const (
@@ -221,9 +222,14 @@ func TestColumnNamesItsValuesInOtherTextsAndTheWithdrawnRecords(t *testing.T) {
 	rows := strings.Replace(handledRows, "Compares permits.", "Ask Tobias Marrowgate.", 1)
 	f.bareJob(rows, mappingFlag(t, handlerAs("text"))...).exit(t, 0)
 	f.sign("withdraw", "dep/1", "--reason", "It has ended.").exit(t, 0)
+	f.sign("publish", write(t, ".", "a.yaml", []byte(amending("dep/2", "Tobias Marrowgate has counted.", "units: 4")+"provenance: imported_by_city\n"))).exit(t, 0)
+	write(t, ".", "register.csv", []byte(rows))
 
 	order := f.takeBack()
-	order.exit(t, 0, "dep/3, revision 1: Tobias Marrowgate", "Withdrawn records")
+	order.exit(t, 0, "dep/3, revision 1: Tobias Marrowgate", "Withdrawn records", "register.csv")
+	if strings.Contains(order.out, "dep/2, revision 2: Tobias") {
+		t.Errorf("a reason that goes is said to stay:\n%s", order.out)
+	}
 	if strings.Contains(order.out, "Quillfeather") {
 		t.Errorf("the order repeats a value that goes:\n%s", order.out)
 	}
@@ -241,5 +247,7 @@ func TestPagesLackAColumnWhenItsOrderEndsAndStillCountItsUpdates(t *testing.T) {
 			t.Errorf("%s still shows %s", page, name)
 		}
 	}
-	get(t, f.url+"/changes", 200, "3 changed")
+	const update = "/new?update=" + towntest.City + "/not/1"
+	get(t, f.url+update, 200, "3 changed")
+	get(t, f.url+update, 200, "A change is not listed here")
 }

@@ -28,8 +28,9 @@ import (
 
 // mayOpen decides for each route who of a city may open it behind a gate.
 var mayOpen = map[string]string{
-	"nobody":   `/close /try /admit /checks /checks/{city} /scores /late /late/{city} /letters /policies /round /round/remind/{year}/{city} /round/report/{year}`,
-	"officers": `/start /complaints /waiting /lost /files /people /erasures /stoplist /reveal/{kind}/{number} /erase/{kind}/{number}`,
+	"nobody": `/close /try /admit /checks /checks/{city} /scores /late /late/{city} /letters /policies /round /round/remind/{year}/{city} /round/report/{year}`,
+	"officers": `/start /complaints /waiting /lost /files /people /erasures /stoplist /reveal/{kind}/{number} /erase/{kind}/{number}
+		/erase/column/{id}`,
 	"all": `/ /{$} /records /language/{tag} /undeclared /from /report/{year} /bring /filings /filings/{kind} /columns /columns/places /columns/rows /complete
 		/update /update/forget /ticks /new/{case} /change/{kind}/{number} /findings /findings/{city}/fin/{number} /drafts/{name} /drafts/{name}/ask/{page}
 		/drafts/{name}/table /drafts/{name}/check /drafts/{name}/places /drafts/{name}/done /drafts/{name}/file /drafts/{name}/workbook

@@ -54,6 +54,9 @@ func (e *eraser) run(ctx context.Context, a *app.App, args []string) error {
 	if err := e.end(ctx, a, o, verdict); err != nil {
 		return err
 	}
+	if staying := len(round.found.Staying); staying > 0 {
+		a.Say("%s public, as listed above.", term.Count(staying, "value stays", "values stay"))
+	}
 	return verdict
 }
 

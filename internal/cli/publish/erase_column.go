@@ -59,7 +59,7 @@ func printStaying(a *app.App, found *erasure.Found) {
 		a.Say("  %s, revision %d: %s", s.Subject, s.Revision, term.Line(s.Value))
 	}
 
-	if found.Quotes != nil {
+	if len(found.Quotes) > 0 {
 		a.Say("These notices have some of the same words, and stay public unless you erase each:")
 	}
 	for _, q := range found.Quotes {

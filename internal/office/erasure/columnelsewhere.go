@@ -7,6 +7,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cityproof/cityproof/internal/register/changes"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/publication"
@@ -37,7 +39,8 @@ func (s *columnSearch) findElsewhere() {
 	if len(s.names) == 0 {
 		return
 	}
-	names := changes.PhrasesOf(slices.Sorted(maps.Keys(s.names)))
+	s.columnNames = slices.Sorted(maps.Keys(s.names))
+	names := changes.PhrasesOf(s.columnNames)
 
 	type place struct {
 		subject declaration.Subject
@@ -72,7 +75,8 @@ func (s *columnSearch) leftPublic() (all []publication.Published) {
 			if !going.IsLive || going.withoutColumn == nil {
 				continue
 			}
-			r.Body = going.withoutColumn.Draft.Body
+			r.Body = proto.CloneOf(going.withoutColumn.Draft.Body)
+			r.Body.Reason = nil // The order gives its own.
 		}
 		if isSearched(r.Body) {
 			all = append(all, r)

@@ -56,6 +56,8 @@ type Found struct {
 	words  string
 	name   name
 	column *update.Column // nil unless the query is about one
+	// columnNames has those of its values that look like a name.
+	columnNames []string
 
 	// These are only read for a query without words: the city's public revisions, and the files of the chosen ones by hash.
 	city     []publication.Published

@@ -49,6 +49,7 @@ func tracesOf(found *Found, o Order) (t Traces) {
 			}
 		}
 	}
+	t.Phrases = append(t.Phrases, found.columnNames...)
 	t.Phrases = t.Phrases[:min(len(t.Phrases), most)]
 	if found.name.whole != nil {
 		t.Phrases = []string{found.words}

@@ -33,6 +33,7 @@ type newPage struct {
 	Notes       []words.Phrase
 	IsOneUpdate bool
 	Lines       []describe.UpdateLine // of that update
+	HasErased   bool                  // so that a change may be missing
 	Sections    []newsSection
 	Spans       []listing.Choice
 	Choices     []option
@@ -98,6 +99,8 @@ func (v *visit) whatIsNew(ctx context.Context) (*page, error) {
 		if compared != nil {
 			data.Notes = append(data.Notes, compared)
 		}
+		cities, _ := v.View.Cities(ctx) // The view keeps its error.
+		data.HasErased = slices.ContainsFunc(cities, func(c index.City) bool { return c.Erased > 0 && (q.City == "" || q.City == c.ID) })
 		p.Data, p.List = data, &listing.List{}
 		err = v.fillNewPage(ctx, p, data, q, counts)
 	} else if v.format == ".json" && q.What == "" {

@@ -22,9 +22,12 @@ func pledgeToErase(t *testing.T, m *member) (workspace, body string) {
 	return filepath.Join(filepath.Dir(receipt), "cityproof.yaml"), fmt.Sprintf("/bodies/%x", rec.Statement.BodySHA256)
 }
 
-func erasePledge(m *member, ws, key string) {
-	m.must(0, cityproof, "erase", "com/1", "--workspace", ws, "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "It had to go.", "--node", m.url, "--key", key, "--yes", "--root", m.a.root,
-		"--dir", m.a.dir)
+func erasePledge(m *member, ws, key string) { orderPledgeErased(m, 0, ws, key) }
+
+func orderPledgeErased(m *member, want int, ws, key string, flags ...string) string {
+	args := []string{"erase", "com/1", "--workspace", ws, "--ground", "court_order", "--emergency", "--authority", "The court", "--reason", "It had to go.",
+		"--node", m.url, "--key", key, "--yes", "--root", m.a.root, "--dir", m.a.dir}
+	return m.must(want, cityproof, append(args, flags...)...)
 }
 
 func copyAnswers(at, of *member, path string) int {
@@ -77,7 +80,7 @@ func testT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 	ws, body := pledgeToErase(t, m)
 	a.all[2].stop()
 	a.all[3].stop()
-	erasePledge(m, ws, m.file("officer.key"))
+	contains(t, orderPledgeErased(m, 3, ws, m.file("officer.key"), "--wait", "2s"), "not final yet")
 	status := func() int {
 		_, code, _ := m.get(m, "/log"+body)
 		return code
@@ -88,6 +91,7 @@ func testT36NodeErasesOnlyForAFinalNotice(t *testing.T) {
 	a.all[2].start()
 	a.all[3].start()
 	until(t, "the body is erased", func() bool { return status() == 410 })
+	erasePledge(m, ws, m.file("officer.key"))
 }
 
 func TestT36RecoveryBringsNoErasedAttachmentBack(t *testing.T) {

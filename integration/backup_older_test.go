@@ -57,7 +57,8 @@ func TestCopyFromBeforeAnEarlierRestoreObeysALaterErasure(t *testing.T) {
 		m.restore(0)
 		m.start()
 		noError(t, os.Mkdir(m.a.file("orders"), 0o700))
-		m.loneCommand("erase", "com/1", "--ground", "personal_data", "--authority", "The city", "--reason", "It had to go.", "--dir", m.a.file("orders"))
+		m.loneCommand("erase", "com/1", "--ground", "personal_data", "--authority", "The city", "--reason", "It had to go.",
+			"--dir", m.a.file("orders"), "--workspace", m.a.file("cityproof.yaml"))
 		m.stop()
 
 		m.loses("")

@@ -6,13 +6,19 @@ import (
 	"testing"
 )
 
+// stoppedAfterBackup returns a lone node whose backup has one pledge, and the address of that pledge's file.
+func stoppedAfterBackup(t *testing.T, name, target string) (m *member, file string) {
+	m = lone(t)
+	m.setBackup()
+	file = "/log" + m.pledge(name, target)
+	m.awaitGoodBackup()
+	m.stop()
+	return m, file
+}
+
 func TestI2OldMachineSignsNothingOnceItsSuccessorHasRun(t *testing.T) {
 	inMemory(t, func(t *testing.T) {
-		m := lone(t)
-		m.setBackup()
-		m.pledge("first", "open_data")
-		m.awaitGoodBackup()
-		m.stop()
+		m, _ := stoppedAfterBackup(t, "first", "open_data")
 		noError(t, os.Rename(m.file("node"), m.file("old")))
 
 		m.restore(0)
@@ -28,11 +34,7 @@ func TestI2OldMachineSignsNothingOnceItsSuccessorHasRun(t *testing.T) {
 
 func TestCheckNamesTheEntriesThatAStoppedNodeHasNotSaved(t *testing.T) {
 	inMemory(t, func(t *testing.T) {
-		m := lone(t)
-		m.setBackup()
-		m.pledge("first", "open_data")
-		m.awaitGoodBackup()
-		m.stop()
+		m, _ := stoppedAfterBackup(t, "first", "open_data")
 		copyAll(t, m.a.file("saved"), m.a.file("older"))
 
 		m.start()
@@ -46,11 +48,7 @@ func TestCheckNamesTheEntriesThatAStoppedNodeHasNotSaved(t *testing.T) {
 
 func TestCopyFromBeforeAnEarlierRestoreObeysALaterErasure(t *testing.T) {
 	inMemory(t, func(t *testing.T) {
-		m := lone(t)
-		m.setBackup()
-		erased := "/log" + m.pledge("secret", "dig_once")
-		m.awaitGoodBackup()
-		m.stop()
+		m, erased := stoppedAfterBackup(t, "secret", "dig_once")
 		copyAll(t, m.a.file("saved"), m.a.file("older"))
 
 		m.loses("")

@@ -429,9 +429,7 @@ func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason
 		}
 		after[d.Target] = r.Statement.Revision
 		if at := slices.Index(records, r); at >= 0 && d.Operation != declaration.Withdraw {
-			amended := *r.Statement
-			amended.Revision++
-			records[at] = &Record{Record: publication.Record{Statement: &amended, Body: d.Body}}
+			records[at] = amendedBy(r, d)
 		}
 	}
 
@@ -442,6 +440,13 @@ func (c *comparison) entryFor(p *pair, drafts []*draft.Draft, next *said, reason
 		e.Pending = &pending{Said: base, After: after, Reason: fingerprint(reason)}
 	}
 	return e, err
+}
+
+// amendedBy returns a record as it is once a draft is signed.
+func amendedBy(r *Record, d *draft.Draft) *Record {
+	amended := *r.Statement
+	amended.Revision++
+	return &Record{Record: publication.Record{Statement: &amended, Body: d.Body}}
 }
 
 func (p *pair) ignoredPaths() []string {

@@ -178,6 +178,14 @@ func (col *Column) hasCellIn(r *Record) bool {
 	return slices.ContainsFunc(declaration.Words(r.Body), func(cell declaration.Cell) bool { return col.IsHeadOf(cell.Head) })
 }
 
+// FilledIn returns the fields of a body that the column may have filled.
+func (col *Column) FilledIn(body *declarationv1.Body) (all []importer.FilledField) {
+	for _, use := range col.Uses {
+		all = append(all, importer.FilledBy(use.To, col.Mapping, body)...)
+	}
+	return all
+}
+
 // IsHeadOf is that method of any of the column's uses.
 func (col *Column) IsHeadOf(published string) bool {
 	return slices.ContainsFunc(col.Uses, func(use Use) bool { return use.IsHeadOf(published) })

@@ -13,7 +13,6 @@ import (
 	"github.com/cityproof/cityproof/internal/drafting/mapping"
 	"github.com/cityproof/cityproof/internal/register/declaration"
 	"github.com/cityproof/cityproof/internal/register/draft"
-	"github.com/cityproof/cityproof/internal/register/publication"
 )
 
 // This file makes a card forget a column that is taken back, and nothing else.
@@ -91,7 +90,7 @@ func (col *Column) follow(e *entry, amendments map[string]*draft.Draft) (err err
 	c, row := col.c, col.rows[e.Subject]
 	e.Pending = nil
 	// The mark of a place can't be taken apart.
-	if row == nil || slices.ContainsFunc(col.filledIn(row.record.Body), importer.FilledField.IsOfSites) {
+	if row == nil || slices.ContainsFunc(col.FilledIn(row.record.Body), importer.FilledField.IsOfSites) {
 		e.Said = col.withoutUses(e.Said).identity()
 		return nil
 	}
@@ -110,9 +109,7 @@ func (col *Column) follow(e *entry, amendments map[string]*draft.Draft) (err err
 		}
 		next.After[r.Key()] = r.Statement.Revision
 		next.Reason = fingerprint(reasonOf(textOf(d.Body.GetReason())))
-		amended := *r.Statement
-		amended.Revision++
-		after[i] = &Record{Record: publication.Record{Statement: &amended, Body: d.Body}}
+		after[i] = amendedBy(r, d)
 	}
 	if len(next.After) == 0 {
 		return nil
@@ -138,17 +135,10 @@ func (col *Column) baseFor(base *said, before, after []*Record) (*said, error) {
 	return c.compact(out, after, neverMerged)
 }
 
-func (col *Column) filledIn(body *declarationv1.Body) (all []importer.FilledField) {
-	for _, use := range col.Uses {
-		all = append(all, importer.FilledBy(use.To, col.Mapping, body)...)
-	}
-	return all
-}
-
 // takeOutOf returns a blinded body without the column, because a short value can be guessed from its fingerprint.
 func (col *Column) takeOutOf(blinded *declarationv1.Body, records []*Record) *declarationv1.Body {
 	out := proto.CloneOf(blinded)
-	for _, field := range col.filledIn(records[0].Body) {
+	for _, field := range col.FilledIn(records[0].Body) {
 		field.Keep(out, func(protoreflect.Message, protoreflect.FieldDescriptor, protoreflect.Value) bool { return false })
 	}
 

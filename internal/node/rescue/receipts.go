@@ -36,7 +36,10 @@ func (o Options) readReceipts(verify func(*receipt.Receipt) *receipt.Verdict, of
 			var v *receipt.Verdict
 			r, err := office.ReadReceipt(file)
 			if err == nil {
-				v = cmp.Or(verify(r), signedErasure(r, officers))
+				v = verify(r)
+			}
+			if err == nil && v == nil {
+				v = signedErasure(r, officers)
 			}
 			if v == nil || v.Statement == nil {
 				unproven++

@@ -32,19 +32,11 @@ type value struct {
 // visitor is asked about each value, and may change one that is a message. It returns whether the value stays.
 type visitor func(holder protoreflect.Message, field protoreflect.FieldDescriptor, v protoreflect.Value, found value) (stays bool)
 
-// filledIn returns the fields of a body that the column may have filled.
-func (s *columnSearch) filledIn(body *declarationv1.Body) (all []importer.FilledField) {
-	for _, use := range s.Column.Uses {
-		all = append(all, importer.FilledBy(use.To, s.Column.Mapping, body)...)
-	}
-	return all
-}
-
 func (s *columnSearch) valuesIn(body *declarationv1.Body) []value { return s.valuesLike(body, body) }
 
 // valuesLike returns the values that a body has in the fields which the column has filled in another.
 func (s *columnSearch) valuesLike(body, other *declarationv1.Body) (all []value) {
-	filled := s.filledIn(other)
+	filled := s.Column.FilledIn(other)
 	if filled == nil {
 		return nil
 	}
@@ -123,7 +115,7 @@ func (s *columnSearch) countBrokenRules(r *Revision, d *draft.Draft) (count int)
 // remove is removeFrom. With onlyTexts it removes no code that a complete record needs, and puts the mark for each text.
 func (s *columnSearch) remove(r *Revision, written map[string]bool, onlyTexts bool) (*removal, error) {
 	out := &removal{Omission: newOmission(r, s.Now)}
-	d, filled := out.Draft, s.filledIn(r.Body)
+	d, filled := out.Draft, s.Column.FilledIn(r.Body)
 	details, err := s.takeApart(r, d, filled)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", r.ID(), err)
